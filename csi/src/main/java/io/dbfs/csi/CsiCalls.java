@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers calls; a failure becomes the status that the interface wants for it. Thread-safe. */
+/** Runs calls and maps their failures to the status codes that the CSI specification requires. Thread-safe. */
 final class CsiCalls {
     private static final Logger LOG = LoggerFactory.getLogger(CsiCalls.class);
 
     /** The subjects of the calls in progress. */
     private final ConcurrentHashMap.KeySetView<String, Boolean> busy = ConcurrentHashMap.newKeySet();
 
-    /** Answers with what the work returns. */
+    /** Runs the work and replies with its result. */
     <A> void answer(StreamObserver<A> caller, Supplier<A> work) {
         A reply;
         try {
@@ -50,7 +50,7 @@ final class CsiCalls {
         caller.onError(refusal(Status.UNIMPLEMENTED, reason));
     }
 
-    /** An expected failure. */
+    /** Creates the exception for an expected failure. */
     static StatusRuntimeException refusal(Status status, String reason) {
         return status.withDescription(reason).asRuntimeException();
     }

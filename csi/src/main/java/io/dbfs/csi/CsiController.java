@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /** Creates, lists, expands and deletes volumes and their snapshots, for the whole system. Thread-safe. */
 final class CsiController extends ControllerGrpc.ControllerImplBase {
-    /** A reply with more would be too long for some callers. */
+    /** A reply with more entries would be too large for some callers. */
     private static final int LISTED_MAX = 5000;
 
     private final CsiCalls calls;
@@ -70,7 +70,7 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void deleteVolume(DeleteVolumeRequest request, StreamObserver<NoFields> caller) {
         calls.answer(caller, "volume " + request.getVolumeId(), () -> {
             String id = CsiCalls.required("volume_id", request.getVolumeId());
-            // What is no id of ours cannot exist, and so is deleted.
+            // A volume with an invalid id cannot exist, so it counts as already deleted.
             if (VolumeIds.isValid(id)) {
                 provisioner.get().delete(id);
             }

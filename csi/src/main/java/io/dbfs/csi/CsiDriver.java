@@ -41,12 +41,12 @@ public final class CsiDriver implements AutoCloseable {
     private final ExecutorService threads;
 
     /**
-     * What the driver does.
+     * The configuration of the driver.
      *
-     * @param socket where it is called
-     * @param directory path of the directory of volumes, from the root that mounts see
-     * @param system if it creates and deletes volumes
-     * @param host if it gives them to containers of this host
+     * @param socket the socket on which it listens
+     * @param directory the path of the directory of volumes, relative to the root that mounts see
+     * @param system present if the driver creates and deletes volumes
+     * @param host present if the driver publishes volumes to containers on this host
      */
     public record Config(Path socket, String directory, Optional<SystemContact> system, Optional<MountedHost> host) {}
 
@@ -81,12 +81,12 @@ public final class CsiDriver implements AutoCloseable {
     /** Starts to serve; the system need not be reachable yet. */
     public static CsiDriver start(Config config) throws IOException {
         Optional<VolumeSystem> volumes = config.system().map(system -> new VolumeSystem(system, config.directory()));
-        // As many as there are calls: deletions take minutes, and must not keep others waiting. Callers are few, and
-        // limited.
+        // Each call gets a thread, because deletions take minutes and must not block other calls. The few callers limit
+        // their own concurrency.
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("csi"));
         CsiCalls calls = new CsiCalls();
         UnixSocketServer server = UnixSocketServer.start(config.socket(), services(calls, config, volumes), threads);
-        // Last: the kubelet calls the driver at once.
+        // Registration comes last, because the kubelet calls the driver immediately.
         Optional<Path> plugins = config.host().flatMap(MountedHost::plugins);
         Optional<UnixSocketServer> registration = Optional.empty();
         if (plugins.isPresent()) {
@@ -126,7 +126,7 @@ public final class CsiDriver implements AutoCloseable {
         volumes.ifPresent(VolumeSystem::close);
     }
 
-    /** Says who the driver is, and whether it can be used. */
+    /** Reports the driver's identity and readiness. */
     private static final class CsiIdentity extends IdentityGrpc.IdentityImplBase {
         private final CsiCalls calls;
         private final boolean managesVolumes;
@@ -174,11 +174,11 @@ public final class CsiDriver implements AutoCloseable {
         }
     }
 
-    /** Says to the kubelet where the driver is served. The kubelet calls again after a failure. Thread-safe. */
+    /** Registers the driver's socket with the kubelet, which retries after a failure. Thread-safe. */
     private static final class KubeletRegistration extends RegistrationGrpc.RegistrationImplBase {
 
         private static final String STORAGE_DRIVER = "CSIPlugin";
-        /** Of the Container Storage Interface; the kubelet only compares the first number. */
+        /** The version of the Container Storage Interface. The kubelet only compares the major version. */
         private static final String INTERFACE_VERSION = "1.0.0";
 
         private final CsiCalls calls;

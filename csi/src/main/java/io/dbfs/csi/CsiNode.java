@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Gives volumes to the containers of this host. Thread-safe. */
+/** Publishes volumes to the containers on this host. Thread-safe. */
 final class CsiNode extends NodeGrpc.NodeImplBase {
     private final CsiCalls calls;
     private final String id;

@@ -22,7 +22,9 @@ import java.util.function.BiFunction;
 
 /** A directory of the filesystem, accessed as root. Thread-safe. */
 record Directory(FileSystem fileSystem, InodeId inode) {
-    /** Only root may enter: what containers may do with their volume is not for every user of a mount. */
+    /**
+     * Only root may enter, so that other users of a mount do not get the access that containers have to their volumes.
+     */
     static final int PRIVATE = 0700;
     /** The prefix of a tree that is being deleted. No id begins with a dot. */
     static final String DELETED = ".deleted-";
@@ -77,7 +79,7 @@ record Directory(FileSystem fileSystem, InodeId inode) {
             if (e.errno() != Errno.EEXIST) {
                 throw e;
             }
-            // Another process was faster.
+            // Another process has created it concurrently.
             return lookup(name).orElseThrow(() -> e);
         }
     }
@@ -134,7 +136,10 @@ record Directory(FileSystem fileSystem, InodeId inode) {
     /** A directory that is being emptied, with a page of what is left in it. */
     private record Level(Name name, InodeId directory, Iterator<Listed> entries) {}
 
-    /** Deletes all entries, from the leaves up. Containers can nest directories deeper than calls can be nested. */
+    /**
+     * Deletes all entries bottom-up. It uses no recursion, because containers can nest directories deeply enough to
+     * overflow the stack.
+     */
     private void empty() {
         Deque<Level> levels = new ArrayDeque<>();
         levels.push(level(Name.of(DELETED), inode));

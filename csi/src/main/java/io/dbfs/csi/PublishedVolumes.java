@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The volumes that containers of this host have: bind mounts of directories in the host's mount. The kernel's mount table is all there is
- * to know about them, so nothing is lost with this process. Two calls for one target must not run at once.
+ * Manages the volumes of this host's containers, which are bind mounts of directories in the host's mount. All state is
+ * in the kernel's mount table, so nothing is lost when this process exits. Calls for the same target must not overlap.
  */
 final class PublishedVolumes {
     private static final String NOT_SERVED = " is not mounted now; is its process running?";
 
-    /** Mounts on top of each other that one call removes. */
+    /** The maximum number of stacked mounts that one call removes. */
     private static final int STACKED_MAX = 16;
 
     private final Path mount;
@@ -42,12 +42,12 @@ final class PublishedVolumes {
     }
 
     /**
-     * Gives a volume to a container. What a container has from before this host's mount was renewed is covered: the new volume appears in
-     * the running container only on top of the old one.
+     * Publishes a volume to a container. A stale bind mount from an earlier mount of this host is covered instead of
+     * removed, because a running container only sees the new mount if it is stacked on the old one.
      *
-     * @param group gets access to a writable volume when it is first published at this place, but not when that is repeated
-     * @throws io.grpc.StatusRuntimeException UNAVAILABLE without a mount; NOT_FOUND; ALREADY_EXISTS if the target has another volume, or
-     *     other options
+     * @param group gets access to a writable volume when it is first published at this path, but not on repeated calls
+     * @throws io.grpc.StatusRuntimeException UNAVAILABLE without a mount; NOT_FOUND; ALREADY_EXISTS if the target has
+     *     another volume, or other options
      */
     void publish(String id, Path place, Set<String> options, Optional<VolumeGroup> group) {
         if (!isReady()) {
@@ -101,7 +101,7 @@ final class PublishedVolumes {
                 Status.ALREADY_EXISTS, target + " has another volume, or this one with other options: " + actual);
     }
 
-    /** Takes a volume away from a container, with the directory where it was. */
+    /** Unmounts a container's volume and removes the mount point. */
     void unpublish(Path place) {
         if (Files.notExists(Objects.requireNonNull(place.getParent(), "the root directory"))) {
             return;
@@ -121,7 +121,7 @@ final class PublishedVolumes {
     }
 
     /**
-     * The place where a container has a volume, as a file whose space can be asked for.
+     * Returns the path of a published volume, for querying its space.
      *
      * @throws io.grpc.StatusRuntimeException NOT_FOUND if no volume is there; UNAVAILABLE without a mount
      */

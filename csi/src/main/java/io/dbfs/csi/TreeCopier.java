@@ -60,7 +60,7 @@ final class TreeCopier {
     }
 
     /**
-     * Fixes the current contents of a directory. They stay available if it is changed or deleted afterwards.
+     * Captures the current contents of a directory. They stay available if it is changed or deleted afterwards.
      *
      * @param description names the directory in errors
      * @throws FsException ENOENT if it does not exist

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Serves programs of this host by gRPC on a unix socket. Who may call is decided by the permissions of its directory. */
+/** A gRPC server on a Unix socket. The permissions of the socket's directory control access. */
 final class UnixSocketServer implements AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
     private static final int CALLS_MAX = 256;

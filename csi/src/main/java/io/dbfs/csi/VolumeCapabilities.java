@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which wishes about volumes can be fulfilled. */
+/** Validates the capabilities, parameters and capacities that are requested for volumes. */
 final class VolumeCapabilities {
     private static final String FILESYSTEM = "dbfs";
-    /** Kubernetes adds the names of its own objects under this. */
+    /** Kubernetes passes the names of its own objects in parameters with this prefix. */
     private static final String ANNOTATIONS = "csi.storage.k8s.io/";
 
     private VolumeCapabilities() {}
 
-    /** Why no volume can be used so; empty if every volume can. */
+    /** Returns why the capability is not supported, or empty if it is. The result is the same for all volumes. */
     static Optional<String> complaint(VolumeCapability capability) {
         if (capability.hasBlock()) {
             return Optional.of("a volume is a directory, not a block device (expected: volumeMode Filesystem)");
@@ -36,7 +36,7 @@ final class VolumeCapabilities {
                         + BindMount.options().stream().sorted().collect(Collectors.joining(", ")) + ")");
     }
 
-    /** Why these parameters of a storage class do not fit; empty if they do. */
+    /** Returns why the parameters of a storage class are not supported, or empty if they are. */
     static Optional<String> complaint(Map<String, String> parameters) {
         return parameters.keySet().stream()
                 .filter(name -> !name.startsWith(ANNOTATIONS))

@@ -22,7 +22,7 @@ final class VolumeDirectory {
     private static final String RECORD = "trusted.dbfs.volume";
     /** The serialized {@link VolumeSource} of a volume that was not created empty. */
     private static final String SOURCE = "trusted.dbfs.volume-source";
-    /** As for other empty volumes of containers, whose users are unknown here. */
+    /** Like other empty container volumes, a new volume is world-writable, because its users are unknown here. */
     private static final int VOLUME_MODE = 0777;
 
     private final Directory directory;
@@ -53,7 +53,7 @@ final class VolumeDirectory {
         if (!volume.entries(0, 1).isEmpty()) {
             throw notAVolume(id);
         }
-        // Before the record, because a repeated call leaves a volume with a record as it is.
+        // The quota is set before the record is written, because a retry does not change a volume that has a record.
         quotas.limitNew(id, volume, capacityBytes);
         try {
             volume.setXattr(RECORD, decimal(capacityBytes), XattrMode.CREATE);
@@ -144,7 +144,8 @@ final class VolumeDirectory {
             directory.fileSystem().removeDirectory(Caller.ROOT, directory.inode(), Name.of(id));
             return;
         }
-        // First, so that a retry still finds the inode, and other hosts add no files during the deletion.
+        // The export is removed first, so that a retry still finds the inode and other hosts add no files during the
+        // deletion.
         exports.ifPresent(all -> all.remove(found.get().inode()));
         directory.discard(id);
     }

@@ -11,14 +11,14 @@ final class VolumeIds {
     private VolumeIds() {}
 
     /**
-     * The id of the volume that was given this name, always the same: the name itself, as Kubernetes chooses them, or a digest of one that
-     * has other characters.
+     * Derives a volume's id from its name. A name of the form that Kubernetes generates is used unchanged, and a name
+     * with other characters is replaced by its digest.
      */
     static String of(String name) {
         return isValid(name) ? name : "volume-" + Hashing.sha256().hashString(name, StandardCharsets.UTF_8);
     }
 
-    /** Whether a volume can have this id: then it leads nowhere but into the directory of volumes. */
+    /** Returns whether this is a valid volume id. A valid id cannot escape the directory of volumes. */
     static boolean isValid(String id) {
         return VALID.matcher(id).matches();
     }

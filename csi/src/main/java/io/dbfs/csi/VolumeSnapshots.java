@@ -109,7 +109,7 @@ final class VolumeSnapshots {
     }
 
     private Optional<VolumeSnapshot> describe(String id, Directory home) {
-        // In this order, because a clone has its name before its job ends.
+        // The job is checked first, because a clone gets its name before its job finishes.
         return jobs.pending(id)
                 .or(() -> record(id, home)
                         .filter(stored ->

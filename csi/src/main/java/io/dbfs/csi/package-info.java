@@ -1,6 +1,7 @@
 /**
- * The driver by which Kubernetes and other orchestrators create volumes and give them to containers (Container Storage Interface). A
- * volume is a directory; containers see it as a bind mount of a directory in the host's one mount.
+ * Implements the Container Storage Interface (CSI) driver for Kubernetes and other orchestrators. A volume is a
+ * directory, which containers see as a bind mount from the host's single DBFS mount. Start with {@link CsiDriver},
+ * which serves {@link CsiController} to manage volumes and {@link CsiNode} to publish them.
  */
 @NullMarked
 package io.dbfs.csi;
