@@ -132,10 +132,14 @@ final class MountAssembly {
         Clusters clusters = connection.clusters();
         Session session = connection.system().session();
         this.tree = session.tree();
-        InvalidationSubscriptions watches = connection.system().watches();
+        InvalidationSubscriptions subscriptions = connection.system().subscriptions();
 
         this.validity = new CacheValidity(
-                nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
+                nanoTime,
+                config.attributeValidity(),
+                config.entryValidity(),
+                subscriptions.names(),
+                subscriptions::contents);
         this.inodes = new InodeCache(validity);
         this.errors = new UnseenErrors(store);
         this.unsynced = new UnsyncedFiles(store);
@@ -164,7 +168,7 @@ final class MountAssembly {
         this.xattrs = new XattrOperations(supernode, names, stats);
         this.eviction = new CacheEviction(
                 supernode,
-                watches,
+                subscriptions,
                 stats,
                 buffers.blocks(),
                 kernelPages,

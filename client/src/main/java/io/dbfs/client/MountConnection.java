@@ -117,8 +117,8 @@ final class MountConnection implements AutoCloseable {
         connection.session().keep(threads.sessionTimer(), orphans, inheriting, operations::report, operations::profile);
         if (!config.attributeValidity().isZero() || !config.entryValidity().isZero()) {
             connection
-                    .watches()
-                    .start(changes.ofNames(), changes::contentsOf, threads.watchTimer(), threads.connectors());
+                    .subscriptions()
+                    .start(changes.ofNames(), changes::contentsOf, threads.invalidationTimer(), threads.connectors());
         }
         if (leases != null) {
             leases.start(caches);

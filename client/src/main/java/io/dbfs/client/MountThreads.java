@@ -37,7 +37,7 @@ final class MountThreads {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("dbfs-timer"));
     private final ScheduledExecutorService sessionTimer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("dbfs-session"));
-    private final ScheduledExecutorService watchTimer =
+    private final ScheduledExecutorService invalidationTimer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("dbfs-watch"));
     private final ExecutorService connectors = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-connect"));
 
@@ -77,8 +77,8 @@ final class MountThreads {
     }
 
     /** Maintains the invalidation streams; must not block. */
-    ScheduledExecutorService watchTimer() {
-        return watchTimer;
+    ScheduledExecutorService invalidationTimer() {
+        return invalidationTimer;
     }
 
     /** Connects invalidation streams, with at most one task per Raft group. */
@@ -113,7 +113,7 @@ final class MountThreads {
 
     /** Stops the threads of the invalidation streams, which must be closed already. */
     void closeStreams() {
-        watchTimer.shutdownNow();
+        invalidationTimer.shutdownNow();
         connectors.shutdownNow();
     }
 

@@ -123,7 +123,7 @@ public final class TestMount {
     }
 
     private boolean openStreamsAreAlive() {
-        return streams().allMatch(stream -> stream.watcher() == 0 || stream.isAlive());
+        return streams().allMatch(stream -> stream.subscriber() == 0 || stream.isAlive());
     }
 
     Fd create(String name) {

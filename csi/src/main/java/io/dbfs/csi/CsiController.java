@@ -86,12 +86,12 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
             if (provisioner.get().volumes().find(id).isEmpty()) {
                 throw CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id);
             }
-            Optional<String> complaint = Stream.concat(
+            Optional<String> unsupportedReason = Stream.concat(
                             request.getVolumeCapabilitiesList().stream()
-                                    .flatMap(capability -> VolumeCapabilities.complaint(capability).stream()),
-                            VolumeCapabilities.complaint(request.getParametersMap()).stream())
+                                    .flatMap(capability -> VolumeCapabilities.unsupportedReason(capability).stream()),
+                            VolumeCapabilities.unsupportedReason(request.getParametersMap()).stream())
                     .findFirst();
-            return complaint
+            return unsupportedReason
                     .map(reason ->
                             ValidateVolumeReply.newBuilder().setMessage(reason).build())
                     .orElseGet(() -> confirmed(request));
@@ -196,9 +196,10 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void getCapacity(GetCapacityRequest request, StreamObserver<GetCapacityReply> caller) {
         calls.answer(caller, () -> {
             boolean impossible = request.getVolumeCapabilitiesList().stream()
-                            .anyMatch(capability ->
-                                    VolumeCapabilities.complaint(capability).isPresent())
-                    || VolumeCapabilities.complaint(request.getParametersMap()).isPresent();
+                            .anyMatch(capability -> VolumeCapabilities.unsupportedReason(capability)
+                                    .isPresent())
+                    || VolumeCapabilities.unsupportedReason(request.getParametersMap())
+                            .isPresent();
             return GetCapacityReply.newBuilder()
                     .setAvailableCapacity(
                             impossible ? 0 : provisioner.get().volumes().freeBytes())

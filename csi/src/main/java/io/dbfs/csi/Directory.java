@@ -109,7 +109,7 @@ record Directory(FileSystem fileSystem, InodeId inode) {
     void sync() {
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, inode);
         try {
-            fileSystem.fsyncDirectory(Caller.ROOT, inode, handle, false);
+            fileSystem.fsyncDirectory(Caller.ROOT, inode, handle, /* dataOnly= */ false);
         } finally {
             fileSystem.releaseDirectory(inode, handle);
         }

@@ -21,7 +21,7 @@ final class VolumeCapabilities {
     private VolumeCapabilities() {}
 
     /** Returns why the capability is not supported, or empty if it is. The result is the same for all volumes. */
-    static Optional<String> complaint(VolumeCapability capability) {
+    static Optional<String> unsupportedReason(VolumeCapability capability) {
         if (capability.hasBlock()) {
             return Optional.of("a volume is a directory, not a block device (expected: volumeMode Filesystem)");
         }
@@ -37,7 +37,7 @@ final class VolumeCapabilities {
     }
 
     /** Returns why the parameters of a storage class are not supported, or empty if they are. */
-    static Optional<String> complaint(Map<String, String> parameters) {
+    static Optional<String> unsupportedReason(Map<String, String> parameters) {
         return parameters.keySet().stream()
                 .filter(name -> !name.startsWith(ANNOTATIONS))
                 .findFirst()
@@ -80,14 +80,14 @@ final class VolumeCapabilities {
     static void requireSupported(List<VolumeCapability> capabilities) {
         requireComplete(capabilities);
         capabilities.stream()
-                .flatMap(capability -> complaint(capability).stream())
+                .flatMap(capability -> unsupportedReason(capability).stream())
                 .findFirst()
                 .ifPresent(VolumeCapabilities::refuse);
     }
 
     /** @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT */
     static void requireSupported(Map<String, String> parameters) {
-        complaint(parameters).ifPresent(VolumeCapabilities::refuse);
+        unsupportedReason(parameters).ifPresent(VolumeCapabilities::refuse);
     }
 
     /** @throws io.grpc.StatusRuntimeException OUT_OF_RANGE */
@@ -124,7 +124,7 @@ final class VolumeCapabilities {
         return options;
     }
 
-    private static void refuse(String complaint) {
-        throw CsiCalls.refusal(Status.INVALID_ARGUMENT, complaint);
+    private static void refuse(String unsupportedReason) {
+        throw CsiCalls.refusal(Status.INVALID_ARGUMENT, unsupportedReason);
     }
 }

@@ -78,7 +78,7 @@ record VolumeGroup(int gid) {
     }
 
     private void grantEntries(LocalFile directory, Path volume, int depth) throws NativeException {
-        try (LocalFile listing = directory.openToRead(SELF, false)) {
+        try (LocalFile listing = directory.openToRead(SELF, /* follows= */ false)) {
             for (List<byte[]> names = listing.nextNames(); !names.isEmpty(); names = listing.nextNames()) {
                 for (byte[] name : names) {
                     try (LocalFile entry = directory.openEntry(name)) {

@@ -41,13 +41,13 @@ final class IdleMemory {
             System.gc();
             LibC.trimMemory();
         });
-        Future<?> unused =
-                thread.scheduleWithFixedDelay(memory::look, PERIOD.toSeconds(), PERIOD.toSeconds(), TimeUnit.SECONDS);
+        Future<?> unused = thread.scheduleWithFixedDelay(
+                memory::releaseIfIdle, PERIOD.toSeconds(), PERIOD.toSeconds(), TimeUnit.SECONDS);
         return thread::shutdownNow;
     }
 
     /** Releases memory if buffers were freed or the process has become idle. */
-    void look() {
+    void releaseIfIdle() {
         boolean works = sinceCollection.refersTo(null);
         boolean released = trim.getAsLong() > 0 || (hasWorked && !works);
         if (released) {

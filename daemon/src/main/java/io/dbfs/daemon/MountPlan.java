@@ -65,8 +65,8 @@ public record MountPlan(
      */
     public static MountPlan of(
             Optional<Path> file, Optional<List<String>> supernodes, Optional<Path> directory, List<String> options) {
-        Words words = Words.of(options);
-        Map<String, String> given = new HashMap<>(words.ours());
+        SplitOptions words = SplitOptions.of(options);
+        Map<String, String> given = new HashMap<>(words.settings());
         Optional<String> snapshot = Optional.ofNullable(given.remove(SNAPSHOT));
         if (snapshot.isPresent() && !SnapshotNames.isReference(snapshot.get())) {
             throw CommandFailure.usage(ORIGIN + ": snapshot=" + Quoting.name(snapshot.get())
@@ -82,7 +82,7 @@ public record MountPlan(
             settings = read(file, given);
         }
         Path mountPoint = MountPoints.locate(settings.get(MountSettings.MOUNT_POINT));
-        MountOptions parsed = parse(inFile + "," + words.theirs());
+        MountOptions parsed = parse(inFile + "," + words.adapterOptions());
         MountConfig config = MountSettings.config(settings, mountPoint, parsed);
         MountOptions live = parsed.withSource(String.join(",", config.supernodes()));
         return new MountPlan(
@@ -140,22 +140,22 @@ public record MountPlan(
     }
 
     /** Options divided into DBFS settings and those for the adapter and mount(8). */
-    private record Words(Map<String, String> ours, String theirs) {
-        static Words of(List<String> texts) {
-            Map<String, String> ours = new HashMap<>();
-            StringBuilder theirs = new StringBuilder();
+    private record SplitOptions(Map<String, String> settings, String adapterOptions) {
+        static SplitOptions of(List<String> texts) {
+            Map<String, String> settings = new HashMap<>();
+            StringBuilder adapterOptions = new StringBuilder();
             for (String word : String.join(",", texts).split(",", -1)) {
                 int equals = word.indexOf('=');
                 String key = equals < 0 ? "" : word.substring(0, equals);
                 if (KEYS.contains(key)) {
-                    ours.put(key, word.substring(equals + 1));
+                    settings.put(key, word.substring(equals + 1));
                 } else if (word.strip().equals(HARD)) {
-                    ours.put(MountSettings.OPERATION_TIMEOUT.key(), NEVER);
+                    settings.put(MountSettings.OPERATION_TIMEOUT.key(), NEVER);
                 } else if (!word.isEmpty()) {
-                    theirs.append(word).append(',');
+                    adapterOptions.append(word).append(',');
                 }
             }
-            return new Words(ours, theirs.toString());
+            return new SplitOptions(settings, adapterOptions.toString());
         }
     }
 }

@@ -97,7 +97,7 @@ public final class MountService {
         keeper.onRetire(flush -> Retirement.run(mount, fileSystem, flush));
         lifetime.add("idle memory", IdleMemory.start(fileSystem::trimBuffers));
         lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, fileSystem.supernodes()));
-        watch(mount, plan.mountPoint(), lifetime);
+        shutDownOnUnmount(mount, plan.mountPoint(), lifetime);
         return fileSystem.supernodes();
     }
 
@@ -187,7 +187,7 @@ public final class MountService {
         keepCertificate(supernodes, security);
         WaitingMount mount = lifetime.add(
                 "mount " + plan.mountPoint(),
-                new WaitingMount(plan, operations(own), lifetime::askToEnd, keeper, persistent));
+                new WaitingMount(plan, operations(own), lifetime::requestShutdown, keeper, persistent));
         mount.onConnected(current -> current.listen(supernodes::learn));
         return mount;
     }
@@ -326,10 +326,10 @@ public final class MountService {
     }
 
     /** Shuts the process down after an external umount(8). */
-    private static void watch(Mount mount, Path mountPoint, ShutdownSequence lifetime) {
+    private static void shutDownOnUnmount(Mount mount, Path mountPoint, ShutdownSequence lifetime) {
         DaemonThreads.start("watch " + mountPoint, () -> {
             mount.awaitUnmounted();
-            lifetime.askToEnd();
+            lifetime.requestShutdown();
         });
     }
 }

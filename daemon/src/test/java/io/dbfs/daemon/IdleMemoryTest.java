@@ -14,14 +14,14 @@ final class IdleMemoryTest {
     void releasesOnceAfterWorkAndNotDuringIt() {
         for (int work = 1; work <= 2; work++) {
             System.gc();
-            memory.look();
+            memory.releaseIfIdle();
             System.gc();
-            memory.look();
+            memory.releaseIfIdle();
             assertEquals(work - 1, released.get());
-            memory.look();
+            memory.releaseIfIdle();
             assertEquals(work, released.get());
-            memory.look();
-            memory.look();
+            memory.releaseIfIdle();
+            memory.releaseIfIdle();
             assertEquals(work, released.get());
         }
     }
@@ -30,7 +30,7 @@ final class IdleMemoryTest {
     void releasesBuffersThatFellOutOfUseDuringWork() {
         System.gc();
         unusedBytes = 1;
-        memory.look();
+        memory.releaseIfIdle();
         assertEquals(1, released.get());
     }
 }

@@ -39,7 +39,7 @@ public record MountOptions(
             Adapter.KERNEL,
             List.of(),
             Optional.empty(),
-            true,
+            /* defaultPermissions= */ true,
             OptionalLong.empty(),
             OptionalLong.empty(),
             512,

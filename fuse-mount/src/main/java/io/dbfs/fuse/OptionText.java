@@ -15,14 +15,14 @@ final class OptionText {
             Set.of("ro", "rw", "dev", "nodev", "suid", "nosuid", "exec", "noexec", "sync", "async", "dirsync");
 
     /** Options of /etc/fstab for mount(8) and systemd, ignored by filesystems. */
-    private static final Set<String> NOT_OURS =
+    private static final Set<String> IGNORED_OPTIONS =
             Set.of("defaults", "auto", "noauto", "nofail", "_netdev", "user", "nouser", "users", "owner", "group");
 
     private static final String KNOWN =
             "ro, rw, [no]atime, relatime, strictatime, [no]diratime, [no]dev, [no]suid, [no]exec, [a]sync, dirsync,"
                     + " [no]allow_other, [no]default_permissions, fuse=kernel|jnr, attr_timeout=SECONDS, entry_timeout=SECONDS,"
                     + " max_background=N, hard, x-*, comment=TEXT, "
-                    + NOT_OURS.stream().sorted().collect(Collectors.joining(", "));
+                    + IGNORED_OPTIONS.stream().sorted().collect(Collectors.joining(", "));
 
     private static final BigDecimal NANOS_IN_SECOND = BigDecimal.valueOf(1_000_000_000);
     private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(1_000_000_000);
@@ -75,7 +75,7 @@ final class OptionText {
             takeFlag(word);
         } else if (equals >= 0) {
             takeValue(key, word.substring(equals + 1), word);
-        } else if (!NOT_OURS.contains(word) && !word.startsWith("x-")) {
+        } else if (!IGNORED_OPTIONS.contains(word) && !word.startsWith("x-")) {
             takeSwitch(word);
         }
     }

@@ -46,7 +46,7 @@ final class ServerOptions {
                 SystemdNotifier.ready(status);
                 Background.released();
             });
-            CompletableFuture<Void> unused = server.failed().thenRun(lifetime::askToEnd);
+            CompletableFuture<Void> unused = server.failed().thenRun(lifetime::requestShutdown);
             lifetime.awaitEnd();
             String failure = server.failed().getNow("");
             if (!failure.isEmpty()) {

@@ -19,7 +19,7 @@ record ChunkDescriptor(ReadableFile file, int length, int checkedBytes, int[] ch
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BlockChecksums.PAGE_BYTES));
 
     /** Returns whether each page has its own checksum, so that a small read only reads the pages that it covers. */
-    boolean isByPages() {
+    boolean hasPageChecksums() {
         return checkedBytes == BlockChecksums.PAGE_BYTES;
     }
 
@@ -30,7 +30,8 @@ record ChunkDescriptor(ReadableFile file, int length, int checkedBytes, int[] ch
     boolean isReadable(int from, int bytes) {
         long end = (long) from + bytes;
         boolean inside = bytes > 0 && end <= length;
-        return inside && (isByPages() || (from % checkedBytes == 0 && (end == length || end % checkedBytes == 0)));
+        return inside
+                && (hasPageChecksums() || (from % checkedBytes == 0 && (end == length || end % checkedBytes == 0)));
     }
 
     /**

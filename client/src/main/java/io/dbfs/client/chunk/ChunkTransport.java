@@ -42,7 +42,7 @@ public interface ChunkTransport extends AutoCloseable {
      *
      * @return false if nothing was read; the caller then uses {@link #read}, which reports any error
      */
-    default boolean readHere(ChunkPlacement chunk, int offset, ByteBuffer target) {
+    default boolean readLocal(ChunkPlacement chunk, int offset, ByteBuffer target) {
         return false;
     }
 

@@ -35,6 +35,12 @@ public record ChunkTransportOptions(
 
     public static ChunkTransportOptions defaults(Set<String> localHosts, boolean readsHostFiles) {
         return new ChunkTransportOptions(
-                READ_TIMEOUT, STALL_TIMEOUT, SYNC_TIMEOUT, HEDGE_AFTER_MIN, localHosts, true, readsHostFiles);
+                READ_TIMEOUT,
+                STALL_TIMEOUT,
+                SYNC_TIMEOUT,
+                HEDGE_AFTER_MIN,
+                localHosts,
+                /* sharesReads= */ true,
+                readsHostFiles);
     }
 }

@@ -74,25 +74,28 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             return false;
         }
         boolean direct = DirectIo.suits(target, offset);
-        if ((direct && read(client, node, new DescriptorCache.Key(address, chunk, true), offset, target))
-                || read(client, node, new DescriptorCache.Key(address, chunk, false), offset, target)) {
+        if ((direct && read(client, node, new DescriptorCache.Key(address, chunk, /* direct= */ true), offset, target))
+                || read(client, node, new DescriptorCache.Key(address, chunk, /* direct= */ false), offset, target)) {
             target.position(target.limit());
             return true;
         }
         return false;
     }
 
-    /** As {@link ChunkTransport#readHere}. */
-    boolean readHere(ChunkPlacement chunk, int offset, ByteBuffer target) {
+    /** As {@link ChunkTransport#readLocal}. */
+    boolean readLocal(ChunkPlacement chunk, int offset, ByteBuffer target) {
         if (nodes.isEmpty() || !target.isDirect()) {
             return false;
         }
         for (ChunkReplica replica : chunk.replicas()) {
             DescriptorClient client = nodes.get(replica.address());
             if (client != null) {
-                DescriptorCache.Key key = new DescriptorCache.Key(replica.address(), chunk.chunk(), false);
+                DescriptorCache.Key key =
+                        new DescriptorCache.Key(replica.address(), chunk.chunk(), /* direct= */ false);
                 ChunkDescriptor descriptor = descriptor(client, replica.node(), key);
-                return descriptor != null && descriptor.isByPages() && read(client, descriptor, key, offset, target);
+                return descriptor != null
+                        && descriptor.hasPageChecksums()
+                        && read(client, descriptor, key, offset, target);
             }
         }
         return false;

@@ -60,19 +60,19 @@ final class ReplicaOrder {
     }
 
     /** Returns the number of reads that the node has completed. */
-    long endedBy(ChunkReplica replica) {
+    long completedBy(ChunkReplica replica) {
         return node(replica).ended.get();
     }
 
     /**
      * Returns whether the node would already have served a read that was sent when its count of completed reads was
-     * {@code endedBefore}. That is assumed if the node is idle, or has since completed twice as many reads as are
+     * {@code completedBefore}. That is assumed if the node is idle, or has since completed twice as many reads as are
      * outstanding.
      */
-    boolean isQuicker(ChunkReplica replica, long endedBefore) {
+    boolean isQuicker(ChunkReplica replica, long completedBefore) {
         Node node = node(replica);
         return node.avoidedUntilNanos - nanoClock.getAsLong() <= 0
-                && node.ended.get() - endedBefore >= 2L * node.outstanding.get();
+                && node.ended.get() - completedBefore >= 2L * node.outstanding.get();
     }
 
     void started(ChunkReplica replica) {

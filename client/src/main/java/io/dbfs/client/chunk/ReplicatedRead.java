@@ -40,11 +40,11 @@ final class ReplicatedRead {
     /** The failure of an unreachable node takes precedence, because that node may have an intact replica. */
     private @Nullable FsException lastFailure;
     /** Data read by the attempt with its own buffer, until the target is free. */
-    private @Nullable ByteBuffer beside;
+    private @Nullable ByteBuffer hedgedData;
 
     private int tried;
     /** The number of reads that the next replica's node had completed when the last attempt began. */
-    private long endedByNext;
+    private long completedByNext;
 
     private boolean targetInUse;
     private boolean over;
@@ -111,7 +111,7 @@ final class ReplicatedRead {
             ByteBuffer buffer = intoTarget ? target.duplicate() : ByteBuffer.allocateDirect(target.remaining());
             attempt = new Attempt(replica, reads.apply(replica), buffer, intoTarget);
             running.add(attempt);
-            endedByNext = tried < order.size() ? replicas.endedBy(order.get(tried)) : 0;
+            completedByNext = tried < order.size() ? replicas.completedBy(order.get(tried)) : 0;
             replicas.started(replica);
         }
         executor.execute(() -> run(attempt));
@@ -124,7 +124,7 @@ final class ReplicatedRead {
      */
     boolean readFromQuicker() {
         synchronized (lock) {
-            if (!over && tried < order.size() && !replicas.isQuicker(order.get(tried), endedByNext)) {
+            if (!over && tried < order.size() && !replicas.isQuicker(order.get(tried), completedByNext)) {
                 return false;
             }
         }
@@ -154,9 +154,9 @@ final class ReplicatedRead {
             running.remove(attempt);
             if (attempt.intoTarget()) {
                 targetInUse = false;
-                beside = null;
+                hedgedData = null;
             } else if (!over) {
-                beside = attempt.buffer().flip();
+                hedgedData = attempt.buffer().flip();
             }
             over = true;
             others = List.copyOf(running);
@@ -200,9 +200,9 @@ final class ReplicatedRead {
             if (targetInUse) {
                 return;
             }
-            if (beside != null) {
-                target.duplicate().put(beside);
-                beside = null;
+            if (hedgedData != null) {
+                target.duplicate().put(hedgedData);
+                hedgedData = null;
             }
         }
         result.complete(null);

@@ -106,8 +106,8 @@ public final class WireChunkTransport implements ChunkTransport {
     }
 
     @Override
-    public boolean readHere(ChunkPlacement chunk, int offset, ByteBuffer target) {
-        return files != null && files.readHere(chunk, offset, target);
+    public boolean readLocal(ChunkPlacement chunk, int offset, ByteBuffer target) {
+        return files != null && files.readLocal(chunk, offset, target);
     }
 
     /** Reads block by block, because no single replica has all blocks intact. */

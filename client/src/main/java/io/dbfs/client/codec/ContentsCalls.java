@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests to a cluster about files' contents. {@code watchedBy} is the session that receives invalidations; 0 for none. {@code
+ * Requests to a cluster about files' contents. {@code subscribedBy} is the session that receives invalidations; 0 for none. {@code
  * capabilities} are those of the files in the request, in order; empty unless the mount is limited to an export.
  */
 public final class ContentsCalls {
@@ -54,11 +54,11 @@ public final class ContentsCalls {
     }
 
     public static RemoteCall<FileExtents> open(
-            InodeId inode, int extentsMax, long watchedBy, List<SignedCapability> capabilities) {
+            InodeId inode, int extentsMax, long subscribedBy, List<SignedCapability> capabilities) {
         OpenRequest request = OpenRequest.newBuilder()
                 .setInode(inode.value())
                 .setExtentLimit(extentsMax)
-                .setWatchedBy(watchedBy)
+                .setWatchedBy(subscribedBy)
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
         return RemoteCall.of(ContentsGrpc.getOpenMethod(), request).map(ExtentCodec::extents);
@@ -70,23 +70,24 @@ public final class ContentsCalls {
             long offset,
             long length,
             int extentsMax,
-            long watchedBy,
+            long subscribedBy,
             List<SignedCapability> capabilities) {
         GetExtentsRequest request = GetExtentsRequest.newBuilder()
                 .setInode(inode.value())
                 .setOffset(offset)
                 .setLength(length)
                 .setExtentLimit(extentsMax)
-                .setWatchedBy(watchedBy)
+                .setWatchedBy(subscribedBy)
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
         return RemoteCall.of(ContentsGrpc.getGetExtentsMethod(), request).map(ExtentCodec::extents);
     }
 
     public static RemoteCall<List<ContentsAttributes>> stat(
-            List<InodeId> inodes, long watchedBy, List<SignedCapability> capabilities) {
-        StatRequest.Builder request =
-                StatRequest.newBuilder().setWatchedBy(watchedBy).addAllCapabilities(CapabilityCalls.all(capabilities));
+            List<InodeId> inodes, long subscribedBy, List<SignedCapability> capabilities) {
+        StatRequest.Builder request = StatRequest.newBuilder()
+                .setWatchedBy(subscribedBy)
+                .addAllCapabilities(CapabilityCalls.all(capabilities));
         inodes.forEach(inode -> request.addInodes(inode.value()));
         return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build())
                 .map(reply ->
@@ -94,9 +95,9 @@ public final class ContentsCalls {
     }
 
     /** As {@link #stat}, with the extents of files that have few, up to this many inline bytes in all. */
-    public static RemoteCall<FileSummaries> statWithMaps(List<InodeId> inodes, int inlineBytesMax, long watchedBy) {
+    public static RemoteCall<FileSummaries> statWithMaps(List<InodeId> inodes, int inlineBytesMax, long subscribedBy) {
         StatRequest.Builder request =
-                StatRequest.newBuilder().setWatchedBy(watchedBy).setInlineLimit(inlineBytesMax);
+                StatRequest.newBuilder().setWatchedBy(subscribedBy).setInlineLimit(inlineBytesMax);
         inodes.forEach(inode -> request.addInodes(inode.value()));
         return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build())
                 .map(reply -> new FileSummaries(

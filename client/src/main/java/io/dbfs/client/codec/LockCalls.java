@@ -1,6 +1,6 @@
 package io.dbfs.client.codec;
 
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
@@ -70,7 +70,7 @@ public final class LockCalls {
         return RemoteCall.of(LocksGrpc.getSettledMethod(), request);
     }
 
-    public static RemoteCall<LockNews> keep(LockRenewal renewal, List<SignedCapability> capabilities) {
+    public static RemoteCall<LockEvents> keep(LockRenewal renewal, List<SignedCapability> capabilities) {
         KeepLocksRequest request = LockCodec.toProto(renewal)
                 .addAllCapabilities(CapabilityCalls.all(capabilities))
                 .build();

@@ -1,7 +1,7 @@
 package io.dbfs.client.codec;
 
 import io.dbfs.client.model.LockCommand;
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
@@ -110,13 +110,14 @@ final class LockCodec {
         return request;
     }
 
-    static LockNews news(KeepLocksReply reply) {
-        return new LockNews(
+    static LockEvents news(KeepLocksReply reply) {
+        return new LockEvents(
                 reply.getGrantedList().stream()
-                        .map(grant -> new LockNews.Grant(grant.getTicket(), InodeCodec.contents(grant.getAttributes())))
+                        .map(grant ->
+                                new LockEvents.Grant(grant.getTicket(), InodeCodec.contents(grant.getAttributes())))
                         .toList(),
                 reply.getSettleList().stream()
-                        .map(inquiry -> new LockNews.Inquiry(inquiry.getId(), new InodeId(inquiry.getInode())))
+                        .map(inquiry -> new LockEvents.Inquiry(inquiry.getId(), new InodeId(inquiry.getInode())))
                         .toList());
     }
 }

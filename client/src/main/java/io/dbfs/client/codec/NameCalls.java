@@ -154,17 +154,17 @@ public final class NameCalls {
     /**
      * Reads entries of a directory without their identities.
      *
-     * @param watchedBy the session that must acknowledge the next creation of a name here before the creation is acknowledged;
+     * @param subscribedBy the session that must acknowledge the next creation of a name here before the creation is acknowledged;
      *     applies once
      * @param cachedBy as in {@link #lookup}
      */
     public static RemoteCall<DirectoryPage> readNames(
-            InodeId directory, long afterCookie, int limit, long watchedBy, long cachedBy) {
+            InodeId directory, long afterCookie, int limit, long subscribedBy, long cachedBy) {
         return readDirectory(ReadDirectoryRequest.newBuilder()
                 .setDirectory(directory.value())
                 .setAfterCookie(afterCookie)
                 .setLimit(limit)
-                .setWatchedBy(watchedBy)
+                .setWatchedBy(subscribedBy)
                 .setNamesCachedBy(cachedBy));
     }
 

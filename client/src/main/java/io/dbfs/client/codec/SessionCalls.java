@@ -4,7 +4,7 @@ import io.dbfs.client.model.MountIdentity;
 import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
-import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.model.SessionRenewal.ProfilingRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.proto.Activity;
@@ -130,8 +130,8 @@ public final class SessionCalls {
         return message.build();
     }
 
-    private static ProfileOrder order(ProfileRequest profile) {
-        return new ProfileOrder(profile.getId(), Duration.ofMillis(profile.getDurationMillis()));
+    private static ProfilingRequest order(ProfileRequest profile) {
+        return new ProfilingRequest(profile.getId(), Duration.ofMillis(profile.getDurationMillis()));
     }
 
     private static ProfileReport toProto(ProfileResult profile) {

@@ -125,7 +125,8 @@ public final class SnapshotCalls {
                 .setLimit(limit)
                 .setWithInodes(true)
                 .build();
-        return RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request).map(reply -> NameCalls.page(reply, true));
+        return RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request)
+                .map(reply -> NameCalls.page(reply, /* withInodes= */ true));
     }
 
     public static RemoteCall<byte[]> readLink(long epoch, InodeId inode) {

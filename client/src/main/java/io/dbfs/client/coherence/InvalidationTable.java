@@ -39,7 +39,7 @@ public final class InvalidationTable {
     /** When the last ping with a reply was sent. */
     private volatile long confirmedNanos;
     /** The session of the open stream; 0 while there is none. */
-    private volatile long watcher;
+    private volatile long subscriber;
 
     /** Nothing is valid until the stream is alive. */
     public InvalidationTable(LongSupplier nanoTime) {
@@ -101,8 +101,8 @@ public final class InvalidationTable {
     }
 
     /** The session that receives invalidations; 0 for none. */
-    public long watcher() {
-        return watcher;
+    public long subscriber() {
+        return subscriber;
     }
 
     /** Invalidates this key. */
@@ -140,7 +140,7 @@ public final class InvalidationTable {
     /** The stream is open under this session. Invalidates everything cached before. */
     void opened(long session) {
         // The session is set first, so that every request with a current stamp includes it.
-        watcher = session;
+        subscriber = session;
         everythingChanged();
     }
 
@@ -153,6 +153,6 @@ public final class InvalidationTable {
     /** The stream is broken. */
     void broken() {
         alive = false;
-        watcher = 0;
+        subscriber = 0;
     }
 }

@@ -26,7 +26,7 @@ public final class KernelPages {
 
     /** Records an open at {@code version}. Returns whether the pages cached before are still valid. */
     public boolean keepAt(InodeId inode, long version) {
-        Pages before = versions.asMap().put(inode, new Pages(version, true));
+        Pages before = versions.asMap().put(inode, new Pages(version, /* opened= */ true));
         return before != null && before.version() == version;
     }
 
@@ -46,6 +46,8 @@ public final class KernelPages {
     public void changed(InodeId inode, long version) {
         versions.asMap()
                 .computeIfPresent(
-                        inode, (same, pages) -> pages.version() == version - 1 ? new Pages(version, false) : pages);
+                        inode,
+                        (same, pages) ->
+                                pages.version() == version - 1 ? new Pages(version, /* opened= */ false) : pages);
     }
 }

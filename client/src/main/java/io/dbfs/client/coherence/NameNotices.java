@@ -30,7 +30,7 @@ public final class NameNotices {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** Invalidating a name takes microseconds unless its directory is locked. */
-    private static final Duration PATIENCE = Duration.ofMillis(5);
+    private static final Duration BLOCKED_AFTER = Duration.ofMillis(5);
 
     /** Number of running local operations that change names, per directory. */
     private final ConcurrentMap<InodeId, Integer> changing = new ConcurrentHashMap<>();
@@ -118,7 +118,7 @@ public final class NameNotices {
         if (locked && kernelNames.leftNanos(parent) == 0) {
             return DONE;
         }
-        CompletableFuture<Void> unused = after(PATIENCE.toNanos()).thenRun(() -> {
+        CompletableFuture<Void> unused = after(BLOCKED_AFTER.toNanos()).thenRun(() -> {
             if (!dropped.isDone()) {
                 escalate(parent, name, dropped);
             }

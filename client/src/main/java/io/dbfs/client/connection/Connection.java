@@ -26,7 +26,7 @@ public final class Connection implements AutoCloseable {
     private final Session session;
     private final SupernodeAddresses addresses;
     private final NamesClient names;
-    private final InvalidationSubscriptions watches;
+    private final InvalidationSubscriptions subscriptions;
     private final String host;
     private final OperationRecords operations;
     private final FileCapabilities capabilities;
@@ -56,9 +56,12 @@ public final class Connection implements AutoCloseable {
                 new ProcessProbe(channels.security(), InstantSource.system()),
                 store);
         this.operations = new OperationRecords(store);
-        this.watches = new InvalidationSubscriptions(supernode, session::id, leaseClock);
+        this.subscriptions = new InvalidationSubscriptions(supernode, session::id, leaseClock);
         this.names = new GrpcNamesClient(
-                supernode, stamps(OperationRecords.SUPERNODE, watches.names()), watches.names()::watcher, capabilities);
+                supernode,
+                stamps(OperationRecords.SUPERNODE, subscriptions.names()),
+                subscriptions.names()::subscriber,
+                capabilities);
     }
 
     /**
@@ -120,8 +123,8 @@ public final class Connection implements AutoCloseable {
         return host;
     }
 
-    public InvalidationSubscriptions watches() {
-        return watches;
+    public InvalidationSubscriptions subscriptions() {
+        return subscriptions;
     }
 
     /**
@@ -130,7 +133,7 @@ public final class Connection implements AutoCloseable {
      */
     public ContentsClient cluster(ClusterId cluster) {
         Home home = clusters.computeIfAbsent(cluster, this::connect);
-        watches.using(cluster, home.calls);
+        subscriptions.using(cluster, home.calls);
         return home.contents;
     }
 
@@ -144,15 +147,15 @@ public final class Connection implements AutoCloseable {
 
     private Home connect(ClusterId cluster) {
         GroupCalls calls = groups.cluster(cluster);
-        LongSupplier watcher = () -> watches.contents(cluster).watcher();
+        LongSupplier subscriber = () -> subscriptions.contents(cluster).subscriber();
         return new Home(
                 calls,
                 new GrpcContentsClient(
                         calls,
-                        stamps(cluster.value(), watches.contents(cluster)),
+                        stamps(cluster.value(), subscriptions.contents(cluster)),
                         session::id,
                         host,
-                        watcher,
+                        subscriber,
                         capabilities));
     }
 
@@ -163,7 +166,7 @@ public final class Connection implements AutoCloseable {
     /** Closes the streams and the session. */
     @Override
     public void close() {
-        watches.close();
+        subscriptions.close();
         session.close();
     }
 }

@@ -28,9 +28,9 @@ final class FileCapabilities {
     static final int FILES_MAX = 50_000;
     private static final int REQUEST_MAX = 1000;
     /** A capability is renewed after its validity divided by this number, because the cluster's clock may be ahead. */
-    private static final int RENEWED_AFTER = 2;
+    private static final int RENEWAL_DIVISOR = 2;
     /** How long a request may wait for the supernode while the cached capabilities are still valid. */
-    private static final Duration RENEWAL_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(2);
     /** How long the renewal of valid capabilities is suspended after the supernode has failed to reply. */
     private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(30);
 
@@ -46,7 +46,7 @@ final class FileCapabilities {
 
     private record Held(SignedCapability capability, long renewNanos, long endNanos) {
         static Held of(SignedCapability capability, long nowNanos, Duration validity) {
-            return new Held(capability, nowNanos + validity.toNanos() / RENEWED_AFTER, nowNanos + validity.toNanos());
+            return new Held(capability, nowNanos + validity.toNanos() / RENEWAL_DIVISOR, nowNanos + validity.toNanos());
         }
     }
 
@@ -126,9 +126,9 @@ final class FileCapabilities {
     /** Open files can be used for a while without a supernode. */
     private void renew(GroupCalls calls, long epoch, List<InodeId> due, Map<InodeId, SignedCapability> known) {
         boolean valid = known.keySet().containsAll(due);
-        long patientUntil = calls.deadlineNanos(RENEWAL_PATIENCE);
+        long renewalDeadlineNanos = calls.deadlineNanos(RENEWAL_TIMEOUT);
         Function<RemoteCall<CapabilityCalls.Granted>, CapabilityCalls.Granted> sender =
-                request -> valid ? calls.call(request, patientUntil) : calls.call(request);
+                request -> valid ? calls.call(request, renewalDeadlineNanos) : calls.call(request);
         try {
             for (int from = 0; from < due.size(); from += REQUEST_MAX) {
                 fetch(sender, epoch, due.subList(from, Math.min(due.size(), from + REQUEST_MAX)), known);

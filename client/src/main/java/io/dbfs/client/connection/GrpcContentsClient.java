@@ -33,27 +33,27 @@ final class GrpcContentsClient implements ContentsClient {
     private final OpStamps stamps;
     private final LongSupplier session;
     private final String host;
-    private final LongSupplier watcher;
+    private final LongSupplier subscriber;
     private final FileCapabilities capabilities;
     private final LocksClient locks;
     private final int replicas;
 
     /**
      *
-     * @param watcher returns the session that receives the cluster's invalidations, 0 for none; called before every read
+     * @param subscriber returns the session that receives the cluster's invalidations, 0 for none; called before every read
      */
     GrpcContentsClient(
             GroupCalls cluster,
             OpStamps stamps,
             LongSupplier session,
             String host,
-            LongSupplier watcher,
+            LongSupplier subscriber,
             FileCapabilities capabilities) {
         this.cluster = cluster;
         this.stamps = stamps;
         this.session = session;
         this.host = host;
-        this.watcher = watcher;
+        this.subscriber = subscriber;
         this.capabilities = capabilities;
         this.locks = new GrpcLocksClient(cluster, stamps, capabilities);
         this.replicas = 0;
@@ -64,7 +64,7 @@ final class GrpcContentsClient implements ContentsClient {
         this.stamps = other.stamps;
         this.session = other.session;
         this.host = other.host;
-        this.watcher = other.watcher;
+        this.subscriber = other.subscriber;
         this.capabilities = other.capabilities;
         this.locks = other.locks;
         this.replicas = replicas;
@@ -126,7 +126,7 @@ final class GrpcContentsClient implements ContentsClient {
     public FileExtents open(InodeId inode, int extentsMax) {
         return capabilities.with(
                 () -> List.of(inode),
-                rights -> cluster.call(ContentsCalls.open(inode, extentsMax, watcher.getAsLong(), rights)));
+                rights -> cluster.call(ContentsCalls.open(inode, extentsMax, subscriber.getAsLong(), rights)));
     }
 
     @Override
@@ -134,7 +134,7 @@ final class GrpcContentsClient implements ContentsClient {
         return capabilities.with(
                 () -> List.of(inode),
                 rights -> cluster.call(
-                        ContentsCalls.extents(inode, offset, length, extentsMax, watcher.getAsLong(), rights)));
+                        ContentsCalls.extents(inode, offset, length, extentsMax, subscriber.getAsLong(), rights)));
     }
 
     @Override
@@ -147,14 +147,14 @@ final class GrpcContentsClient implements ContentsClient {
         return capabilities.with(
                 () -> inodes,
                 rights -> rights.isEmpty()
-                        ? cluster.call(ContentsCalls.statWithMaps(inodes, inlineBytesMax, watcher.getAsLong()))
+                        ? cluster.call(ContentsCalls.statWithMaps(inodes, inlineBytesMax, subscriber.getAsLong()))
                         : new FileSummaries(stat(inodes, rights), List.of()));
     }
 
     /** A file that was deleted concurrently no longer belongs to any export or to the cluster. */
     private List<ContentsAttributes> stat(List<InodeId> inodes, List<SignedCapability> rights) {
         if (rights.stream().noneMatch(SignedCapability::isEmpty)) {
-            return cluster.call(ContentsCalls.stat(inodes, watcher.getAsLong(), rights));
+            return cluster.call(ContentsCalls.stat(inodes, subscriber.getAsLong(), rights));
         }
         List<InodeId> present = new ArrayList<>();
         for (int i = 0; i < inodes.size(); i++) {

@@ -2,7 +2,7 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.LockCalls;
 import io.dbfs.client.model.LockCommand;
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Client for one cluster's locks over gRPC. */
 final class GrpcLocksClient implements LocksClient {
     /** The cluster stops waiting for the reply after this time. */
-    private static final Duration SETTLED_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration INQUIRY_REPLY_TIMEOUT = Duration.ofSeconds(3);
 
     private final GroupCalls cluster;
     private final OpStamps stamps;
@@ -93,13 +93,13 @@ final class GrpcLocksClient implements LocksClient {
 
     @Override
     public void settled(long holder, long inquiry) {
-        cluster.call(LockCalls.settled(holder, inquiry), cluster.deadlineNanos(SETTLED_PATIENCE));
+        cluster.call(LockCalls.settled(holder, inquiry), cluster.deadlineNanos(INQUIRY_REPLY_TIMEOUT));
     }
 
     @Override
-    public LockNews keep(LockRenewal renewal, Duration patience) {
+    public LockEvents keep(LockRenewal renewal, Duration timeout) {
         return capabilities.with(
                 () -> renewal.waiting().stream().map(LockRenewal.Waiting::inode).toList(),
-                rights -> cluster.call(LockCalls.keep(renewal, rights), cluster.deadlineNanos(patience)));
+                rights -> cluster.call(LockCalls.keep(renewal, rights), cluster.deadlineNanos(timeout)));
     }
 }

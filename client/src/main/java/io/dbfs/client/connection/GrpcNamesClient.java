@@ -26,17 +26,17 @@ import java.util.function.LongSupplier;
 final class GrpcNamesClient implements NamesClient {
     private final GroupCalls supernode;
     private final OpStamps stamps;
-    private final LongSupplier watcher;
+    private final LongSupplier subscriber;
     private final FileCapabilities capabilities;
 
     /**
-     * @param watcher returns the session that receives invalidations; 0 for none
+     * @param subscriber returns the session that receives invalidations; 0 for none
      * @param capabilities caches the capabilities that arrive with replies
      */
-    GrpcNamesClient(GroupCalls supernode, OpStamps stamps, LongSupplier watcher, FileCapabilities capabilities) {
+    GrpcNamesClient(GroupCalls supernode, OpStamps stamps, LongSupplier subscriber, FileCapabilities capabilities) {
         this.supernode = supernode;
         this.stamps = stamps;
-        this.watcher = watcher;
+        this.subscriber = subscriber;
         this.capabilities = capabilities;
     }
 
@@ -47,17 +47,17 @@ final class GrpcNamesClient implements NamesClient {
 
     @Override
     public Identity lookup(Caller caller, InodeId parent, Name name) {
-        return supernode.call(NameCalls.lookup(caller, parent, name, watcher.getAsLong(), capabilities::keep));
+        return supernode.call(NameCalls.lookup(caller, parent, name, subscriber.getAsLong(), capabilities::keep));
     }
 
     @Override
     public Identity lookupParent(Caller caller, InodeId directory) {
-        return supernode.call(NameCalls.lookupParent(caller, directory, watcher.getAsLong()));
+        return supernode.call(NameCalls.lookupParent(caller, directory, subscriber.getAsLong()));
     }
 
     @Override
     public List<Identity> getInodes(List<InodeId> inodes) {
-        return supernode.call(NameCalls.inodes(inodes, watcher.getAsLong()));
+        return supernode.call(NameCalls.inodes(inodes, subscriber.getAsLong()));
     }
 
     @Override
@@ -67,12 +67,12 @@ final class GrpcNamesClient implements NamesClient {
 
     @Override
     public DirectoryPage readDirectory(Caller caller, InodeId directory, long afterCookie, int limit) {
-        return supernode.call(NameCalls.readDirectory(caller, directory, afterCookie, limit, watcher.getAsLong()));
+        return supernode.call(NameCalls.readDirectory(caller, directory, afterCookie, limit, subscriber.getAsLong()));
     }
 
     @Override
-    public DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long watchedBy) {
-        return supernode.call(NameCalls.readNames(directory, afterCookie, limit, watchedBy, watcher.getAsLong()));
+    public DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long subscribedBy) {
+        return supernode.call(NameCalls.readNames(directory, afterCookie, limit, subscribedBy, subscriber.getAsLong()));
     }
 
     @Override

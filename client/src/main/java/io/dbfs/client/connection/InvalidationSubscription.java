@@ -30,7 +30,7 @@ final class InvalidationSubscription implements AutoCloseable {
      * Another leader is looked for after this many ping intervals without a reply. They are counted instead of timed, because a pause of
      * this process says nothing about the leader, and a new stream invalidates the whole cache.
      */
-    private static final long SILENT_BEATS_MAX = 2 * CacheLeaseTimes.LEASE.dividedBy(CacheLeaseTimes.PING);
+    private static final long MISSED_BEATS_MAX = 2 * CacheLeaseTimes.LEASE.dividedBy(CacheLeaseTimes.PING);
     /** Limit of one search for the leader. */
     private static final Duration LOCATE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -143,7 +143,7 @@ final class InvalidationSubscription implements AutoCloseable {
         private final long id = session.getAsLong();
         private final ChangeReader reader = new ChangeReader(id, table, listener, nanoTime);
         private final InvalidationStream stream = new InvalidationStream(this);
-        private final AtomicInteger silentBeats = new AtomicInteger();
+        private final AtomicInteger missedBeats = new AtomicInteger();
 
         LeaderStream(String leader) {
             this.leader = leader;
@@ -159,7 +159,7 @@ final class InvalidationSubscription implements AutoCloseable {
                 // The server skips the session that makes a change, so the stream must use the current one.
                 cancel("the session was replaced");
                 lost("the session was replaced", leader);
-            } else if (silentBeats.incrementAndGet() > SILENT_BEATS_MAX) {
+            } else if (missedBeats.incrementAndGet() > MISSED_BEATS_MAX) {
                 cancel("no reply from " + leader);
                 lost("no reply", "");
             } else {
@@ -179,7 +179,7 @@ final class InvalidationSubscription implements AutoCloseable {
 
         @Override
         public void received(Invalidations invalidations) {
-            silentBeats.set(0);
+            missedBeats.set(0);
             reader.apply(invalidations, this::ping);
             begun.complete(null);
         }

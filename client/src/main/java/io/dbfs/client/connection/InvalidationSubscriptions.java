@@ -79,13 +79,13 @@ public final class InvalidationSubscriptions implements AutoCloseable {
         if (now != null) {
             InvalidationSubscription stream = clusterStreams.get(cluster);
             if (stream == null) {
-                stream = clusterStreams.computeIfAbsent(cluster, id -> watch(id, calls, now));
+                stream = clusterStreams.computeIfAbsent(cluster, id -> subscribe(id, calls, now));
             }
             stream.awaitBegin();
         }
     }
 
-    private InvalidationSubscription watch(ClusterId cluster, GroupCalls calls, Start now) {
+    private InvalidationSubscription subscribe(ClusterId cluster, GroupCalls calls, Start now) {
         return new InvalidationSubscription(
                         calls, session, contents(cluster), now.listeners().apply(cluster), now.connectors(), nanoTime)
                 .start(now.timer());

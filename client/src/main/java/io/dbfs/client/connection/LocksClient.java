@@ -1,6 +1,6 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
@@ -25,6 +25,6 @@ public interface LocksClient {
     /** Replies to an inquiry of the cluster. Not retried after a few seconds. */
     void settled(long holder, long inquiry);
 
-    /** Renews the lease and waits for grants and inquiries, for {@code patience} at most. */
-    LockNews keep(LockRenewal renewal, Duration patience);
+    /** Renews the lease and waits for grants and inquiries, for {@code timeout} at most. */
+    LockEvents keep(LockRenewal renewal, Duration timeout);
 }

@@ -66,9 +66,9 @@ public interface NamesClient {
      * Reads entries without their identities, and subscribes this mount to the directory. The supernode acknowledges
      * the next name that another mount creates there only after this mount has applied the invalidation.
      *
-     * @param watcher the session that receives invalidations
+     * @param subscriber the session that receives invalidations
      */
-    DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long watcher);
+    DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long subscriber);
 
     byte[] getXattr(Caller caller, InodeId inode, byte[] name);
 

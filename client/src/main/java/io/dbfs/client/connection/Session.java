@@ -8,7 +8,7 @@ import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
-import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.model.SessionRenewal.ProfilingRequest;
 import io.dbfs.client.takeover.SessionRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -69,7 +69,7 @@ public final class Session implements AutoCloseable {
     private volatile OrphanHolder holder = inode -> false;
     private volatile BooleanSupplier takingOver = () -> true;
     private volatile Supplier<OperationsReport> operations = () -> OperationsReport.NONE;
-    private volatile Consumer<Optional<ProfileOrder>> profiles = order -> {};
+    private volatile Consumer<Optional<ProfilingRequest>> profiles = order -> {};
     private volatile boolean closed;
 
     private Session(
@@ -127,7 +127,7 @@ public final class Session implements AutoCloseable {
             OrphanHolder openInodes,
             BooleanSupplier inheriting,
             Supplier<OperationsReport> reports,
-            Consumer<Optional<ProfileOrder>> profiler) {
+            Consumer<Optional<ProfilingRequest>> profiler) {
         holder = openInodes;
         takingOver = inheriting;
         operations = reports;

@@ -47,7 +47,7 @@ public final class BatchCommitter {
      * Held across requests: one change of the file's contents at a time. Fair, for group commit: threads whose data was committed while
      * they waited return before the next commit begins.
      */
-    private final ReentrantLock order = new ReentrantLock(true);
+    private final ReentrantLock order = new ReentrantLock(/* fair= */ true);
     /** Guarded by {@link #order}. */
     private final FileDurability durability;
 

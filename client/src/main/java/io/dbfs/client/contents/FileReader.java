@@ -98,7 +98,7 @@ public final class FileReader {
             ReadPlan plan = plan(offset, part);
             try {
                 fetch(plan, target, readAhead);
-                renewWhereOutdated(plan);
+                renewIfOutdated(plan);
                 target.position(target.position() + plan.length());
                 return part.limit() < target.limit() && plan.length() == part.remaining();
             } catch (FsException e) {
@@ -180,7 +180,7 @@ public final class FileReader {
                         .read(part.source().chunk(), part.source().from(), slice));
                 sources.nodes().add(part.length());
             } else if (home.transport()
-                    .readHere(part.source().chunk(), part.source().from(), slice)) {
+                    .readLocal(part.source().chunk(), part.source().from(), slice)) {
                 sources.files().add(part.length());
             } else {
                 sources.blocks().add(part.length());
@@ -192,7 +192,7 @@ public final class FileReader {
     }
 
     /** Refetches the file's extents after a node reported that it does not have a chunk any more. */
-    private void renewWhereOutdated(ReadPlan plan) {
+    private void renewIfOutdated(ReadPlan plan) {
         boolean outdated = plan.parts().stream()
                 .anyMatch(part -> home.transport().isOutdated(part.source().chunk()));
         if (outdated && renewal.isDue()) {

@@ -124,13 +124,13 @@ public final class FileWriter {
     private boolean awaitRoom(WriteResult.BufferFull refused, long leftNanos) throws InterruptedException {
         // A commit seals the current chunk early, so a writer that is merely faster than the nodes first waits for the
         // running uploads.
-        long patience = refused.isReleasing() ? Math.min(leftNanos, RELEASE_NANOS_MAX) : 0;
-        if (pool.awaitRoom(refused.requiredBytes(), patience)) {
+        long uploadWaitNanos = refused.isReleasing() ? Math.min(leftNanos, RELEASE_NANOS_MAX) : 0;
+        if (pool.awaitRoom(refused.requiredBytes(), uploadWaitNanos)) {
             return true;
         }
         // Otherwise data of files that are never flushed would keep the memory full.
         flusher.commitAll();
-        return pool.awaitRoom(refused.requiredBytes(), leftNanos - patience);
+        return pool.awaitRoom(refused.requiredBytes(), leftNanos - uploadWaitNanos);
     }
 
     private void send(WriteResult.Accepted accepted) {

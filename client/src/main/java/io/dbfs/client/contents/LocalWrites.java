@@ -87,7 +87,7 @@ public final class LocalWrites {
             WriteBatch last = contents.batches().peekLast();
             boolean commitDue = last != null
                     && !last.isClosed()
-                    && !last.takes(kind, limits)
+                    && !last.accepts(kind, limits)
                     && !(kind == last.kind() && lastMode == WriteMode.APPEND_FIRST_PART);
             if (last == null || last.isClosed() || commitDue) {
                 if (commitDue) {
@@ -213,7 +213,7 @@ public final class LocalWrites {
             }
             return new ContentsAttributes(
                     committed.inode(),
-                    true,
+                    /* exists= */ true,
                     contents.size(),
                     committed.version(),
                     committed.stamp(),

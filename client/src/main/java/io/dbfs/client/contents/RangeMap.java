@@ -89,7 +89,7 @@ final class RangeMap {
             return new SeekPlan.Span(!(piece.source() instanceof ExtentSource.Hole), piece.end());
         }
         Long next = pieces.higherKey(position);
-        return new SeekPlan.Span(false, next == null ? Long.MAX_VALUE : next);
+        return new SeekPlan.Span(/* data= */ false, next == null ? Long.MAX_VALUE : next);
     }
 
     /** All extents whose source satisfies {@code wanted}, in order. */

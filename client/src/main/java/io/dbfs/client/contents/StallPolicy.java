@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
  */
 public final class StallPolicy {
     /** Minimum timeout. A healthy node of an idle cluster replies within milliseconds. */
-    private static final long EAGER_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000);
+    private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000);
     /** The minimum timeout when the budget is spent. */
-    private static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long LONG_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long LIMIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(14);
     /** Timeout as a multiple of the slowest recent upload. */
@@ -38,7 +38,7 @@ public final class StallPolicy {
 
     /** Stall timeout of an attempt, counted from 0. */
     public synchronized Duration limit(int attempt) {
-        long least = budget.isSpent() ? PATIENT_NANOS : EAGER_NANOS;
+        long least = budget.isSpent() ? LONG_TIMEOUT_NANOS : SHORT_TIMEOUT_NANOS;
         long usual = Math.max(least, slowestNanos * SLOWEST_FACTOR);
         double jittered = usual * (1 + JITTER * random.nextDouble());
         return Duration.ofNanos((long) Math.min((double) LIMIT_MAX_NANOS, jittered * (1L << Math.min(attempt, 10))));
@@ -57,6 +57,6 @@ public final class StallPolicy {
 
     /** A node that did not reply for this long counts as stopped, whatever the budget. */
     public static long stoppedAfterNanos() {
-        return PATIENT_NANOS;
+        return LONG_TIMEOUT_NANOS;
     }
 }

@@ -137,7 +137,7 @@ final class SyncRequests {
     private void replied(NodeQueue queue, List<ChunkPlacement> group, @Nullable Throwable failure) {
         lock.lock();
         try {
-            queue.unreachable = failure != null && !isOfOneChunk(failure);
+            queue.unreachable = failure != null && !affectsOneChunk(failure);
             if (failure == null) {
                 confirmations++;
                 group.forEach(chunk -> copies.confirmed(chunk.chunk(), queue.replica.node()));
@@ -161,7 +161,7 @@ final class SyncRequests {
     }
 
     /** Whether the error concerns a single chunk, so that the node may confirm the others. */
-    private static boolean isOfOneChunk(Throwable failure) {
+    private static boolean affectsOneChunk(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof FsException refusal && !ChunkTransport.isUnreachable(refusal);
     }

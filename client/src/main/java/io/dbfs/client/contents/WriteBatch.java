@@ -95,7 +95,7 @@ final class WriteBatch {
     }
 
     /** Whether the open batch accepts a write of this kind. */
-    boolean takes(Kind wanted, WriteLimits limits) {
+    boolean accepts(Kind wanted, WriteLimits limits) {
         return kind == wanted && bytes < limits.batchBytes() && writes < WRITES_MAX;
     }
 

@@ -18,7 +18,7 @@ public final class ZeroFilledTail {
     private static final long PAGE_BYTES = MemoryPages.BYTES;
     private static final long NONE = Long.MAX_VALUE;
     /** Limit for withholding a size. Dropping a page takes long while it is being read from slow nodes. */
-    public static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    public static final long WITHHOLD_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private long from = NONE;
     private long to;
@@ -98,7 +98,7 @@ public final class ZeroFilledTail {
     public long reportableSize(long size, long nowNanos) {
         long reportable = size;
         for (Leaving those : leaving) {
-            if (nowNanos - those.sinceNanos < PATIENCE_NANOS) {
+            if (nowNanos - those.sinceNanos < WITHHOLD_NANOS_MAX) {
                 reportable = Math.min(reportable, those.limit);
             }
         }

@@ -1,7 +1,7 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.model.SessionRenewal.ProfilingRequest;
 import io.dbfs.rpc.request.OperationsReport.ProfileResult;
 import io.dbfs.rpc.request.OperationsReport.ProfileResult.MeasuredOperation;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.PriorityQueue;
 final class OperationProfile {
     static final int OPERATIONS_MAX = 50;
 
-    private final ProfileOrder order;
+    private final ProfilingRequest order;
     private final long beganNanos;
 
     @GuardedBy("this")
@@ -21,7 +21,7 @@ final class OperationProfile {
     /** An operation must take longer than this to be among the slowest. */
     private volatile long fastNanos = -1;
 
-    OperationProfile(ProfileOrder order, long nowNanos) {
+    OperationProfile(ProfilingRequest order, long nowNanos) {
         this.order = order;
         this.beganNanos = nowNanos;
     }

@@ -1,7 +1,7 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.model.SessionRenewal.ProfilingRequest;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
@@ -94,7 +94,7 @@ public final class OperationsInFlight {
      * Starts collecting the slowest operations on request, and discards them when the request is withdrawn. Called by
      * one thread.
      */
-    public void profile(Optional<ProfileOrder> order) {
+    public void profile(Optional<ProfilingRequest> order) {
         OperationProfile current = profile;
         if (order.isEmpty()) {
             profile = null;

@@ -165,7 +165,7 @@ public final class AttributeService {
     public boolean tryRelease(InodeId inode) {
         OpenFile file = open.get(inode);
         Identity last = cache.oldIdentity(inode);
-        if (last != null && RemovedInode.isLeftOf(last)) {
+        if (last != null && RemovedInode.hasOnlyAttributes(last)) {
             cache.update(RemovedInode.of(last), cache.stamp());
         } else if (file == null) {
             // A concurrent open either sees that the inode is released or is detected by the second check.
@@ -189,7 +189,7 @@ public final class AttributeService {
             return update(found.get(0), stamp);
         }
         Identity last = cache.oldIdentity(inode);
-        if (last != null && RemovedInode.isLeftOf(last)) {
+        if (last != null && RemovedInode.hasOnlyAttributes(last)) {
             return cache.update(RemovedInode.of(last), stamp);
         }
         cache.forget(inode);
@@ -209,7 +209,7 @@ public final class AttributeService {
     public void changeRemoved(NameCommand.SetIdentity change, long nowNanos) {
         InodeId inode = change.inode();
         Identity last = cache.oldIdentity(inode);
-        if (last == null || !RemovedInode.isLeftOf(last)) {
+        if (last == null || !RemovedInode.hasOnlyAttributes(last)) {
             throw new FsException(Errno.ENOENT, inode + " does not exist");
         }
         cache.update(RemovedInode.changed(last, change, nowNanos), cache.stamp());

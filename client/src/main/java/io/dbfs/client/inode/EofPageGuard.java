@@ -52,7 +52,7 @@ public final class EofPageGuard {
      * Whether the file should bypass the kernel's pages when it is opened now, because another mount is writing it. False if the
      * kernel could not mmap it then.
      */
-    public boolean isReadPastPages(OpenFile file) {
+    public boolean bypassesPageCache(OpenFile file) {
         return isContested(file.inode()) && kernel.mapsDirectFiles();
     }
 
@@ -147,7 +147,7 @@ public final class EofPageGuard {
      * Called after a local program has extended the file without using the kernel's pages. Drops them before the kernel learns
      * the new size.
      */
-    public void extendedPastPages(OpenFile file) {
+    public void extendedBypassingPages(OpenFile file) {
         free(file);
         extendedHere(file, file.contents().sizeBytes());
     }
@@ -160,7 +160,7 @@ public final class EofPageGuard {
         dropBefore(file, file.contents().sizeBytes());
         CompletableFuture<Void> gone = file.eofPages().allGone();
         try {
-            gone.get(ZeroFilledTail.PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+            gone.get(ZeroFilledTail.WITHHOLD_NANOS_MAX, TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.warn(
                     "dropping the kernel's page at the former end of {} took too long or failed: {}",

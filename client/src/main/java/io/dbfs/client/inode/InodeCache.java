@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class InodeCache implements ContentsCache {
     private static final long INODES_MAX = 65_536;
     /** Cache timeout of a new file's empty contents: its cluster does not send this mount invalidations for it yet. */
-    private static final long UNWATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+    private static final long UNSUBSCRIBED_VALID_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
     private final LruCache<InodeId, CachedInode> inodes = new LruCache<>(INODES_MAX, (inode, cached) -> 1);
     private final CacheValidity validity;
@@ -40,9 +40,9 @@ public final class InodeCache implements ContentsCache {
 
     /**
      *
-     * @param watched whether the cluster sends this mount an invalidation when they change
+     * @param subscribed whether the cluster sends this mount an invalidation when they change
      */
-    private record Contents(ContentsAttributes attributes, long stamp, long fetchedNanos, boolean watched) {}
+    private record Contents(ContentsAttributes attributes, long stamp, long fetchedNanos, boolean subscribed) {}
 
     public InodeCache(CacheValidity validity) {
         this.validity = validity;
@@ -109,7 +109,7 @@ public final class InodeCache implements ContentsCache {
         Contents contents = cached == null ? null : cached.contents();
         return cached != null
                         && contents != null
-                        && contents.watched()
+                        && contents.subscribed()
                         && areContentsValid(inode, cached, contents)
                         && validity.contents(cached.identity().home()).isAlive()
                 ? contents.attributes()
@@ -132,7 +132,8 @@ public final class InodeCache implements ContentsCache {
         }
         long contentsNanos = validity.attributesForKernelNanos(
                 validity.contents(cached.identity().home()));
-        return Math.min(nanos, contents.watched() ? contentsNanos : Math.min(UNWATCHED_NANOS, contentsNanos));
+        return Math.min(
+                nanos, contents.subscribed() ? contentsNanos : Math.min(UNSUBSCRIBED_VALID_NANOS, contentsNanos));
     }
 
     private boolean isIdentityValid(InodeId inode, CachedInode cached) {
@@ -142,7 +143,7 @@ public final class InodeCache implements ContentsCache {
     private boolean areContentsValid(InodeId inode, CachedInode cached, Contents contents) {
         return cached.identity().hasContents()
                 && validity.areContentsValid(cached.identity().home(), inode, contents.stamp(), contents.fetchedNanos())
-                && (contents.watched() || validity.nowNanos() - contents.fetchedNanos() < UNWATCHED_NANOS);
+                && (contents.subscribed() || validity.nowNanos() - contents.fetchedNanos() < UNSUBSCRIBED_VALID_NANOS);
     }
 
     /** Caches what the supernode returned to a request made at {@code stamp}. Returns the newest identity. */
@@ -185,14 +186,14 @@ public final class InodeCache implements ContentsCache {
     /** Caches what the home cluster returned to a request made at {@code stamp}. Ignored when the inode is not cached. */
     @Override
     public void update(ContentsAttributes received, long stamp) {
-        update(new Contents(received, stamp, validity.nowNanos(), true));
+        update(new Contents(received, stamp, validity.nowNanos(), /* subscribed= */ true));
     }
 
     /** Caches empty contents for a file that was just created. */
     void isNew(Identity identity) {
         ContentsAttributes empty = ContentsAttributes.none(identity.inode());
         long stamp = stamp(identity.home());
-        update(new Contents(empty, stamp, validity.nowNanos(), false));
+        update(new Contents(empty, stamp, validity.nowNanos(), /* subscribed= */ false));
     }
 
     private void update(Contents received) {

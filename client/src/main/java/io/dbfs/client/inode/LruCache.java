@@ -53,7 +53,7 @@ public final class LruCache<K, V> {
     }
 
     private final class Segment {
-        private final Map<K, V> values = new LinkedHashMap<>(16, 0.75f, true);
+        private final Map<K, V> values = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
         private long weight;
 
         synchronized @Nullable V get(K key) {

@@ -43,7 +43,7 @@ public final class QuotaLedger {
     /** Other mounts may move directories between quotas. */
     private static final long PLACE_VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final long OUTAGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int CACHED_MAX = 10_000;
@@ -79,7 +79,7 @@ public final class QuotaLedger {
             .build();
 
     @GuardedBy("this")
-    private final Map<Subject, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Subject, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     @GuardedBy("this")
     private long revision;
@@ -348,7 +348,7 @@ public final class QuotaLedger {
             return Optional.empty();
         }
         try {
-            return Optional.of(mount.ask(request, PATIENCE));
+            return Optional.of(mount.ask(request, REQUEST_TIMEOUT));
         } catch (FsException failure) {
             if (failure.errno() != Errno.ETIMEDOUT) {
                 throw failure;

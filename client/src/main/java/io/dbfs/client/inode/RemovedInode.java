@@ -15,7 +15,7 @@ final class RemovedInode {
      * Returns whether the inode consists only of its attributes. That is false for regular files, whose contents are
      * kept while they are open.
      */
-    static boolean isLeftOf(Identity last) {
+    static boolean hasOnlyAttributes(Identity last) {
         return !last.isRegular();
     }
 

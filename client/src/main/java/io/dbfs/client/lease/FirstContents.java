@@ -99,7 +99,7 @@ record FirstContents(Commit commit) {
         long version = extents.isEmpty() ? 0 : 1;
         return new ContentsAttributes(
                 commit.inode(),
-                true,
+                /* exists= */ true,
                 Math.max(end, commit.minSizeBytes()),
                 version,
                 version,

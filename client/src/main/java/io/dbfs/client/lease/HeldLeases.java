@@ -261,12 +261,12 @@ final class HeldLeases {
      * Moves closed files with deferred contents from an unreachable cluster to one of {@code homes}, if one is
      * suitable.
      */
-    synchronized void leaveHome(LeaseHolder of, ClusterId silent, Set<Integer> homes) {
+    synchronized void leaveHome(LeaseHolder of, ClusterId unreachable, Set<Integer> homes) {
         MountCaches mount = caches();
         of.leaveHome(
-                silent.value(),
+                unreachable.value(),
                 (file, home) ->
-                        homes.contains(home) && files.move(new InodeId(file), silent, new ClusterId(home), mount));
+                        homes.contains(home) && files.move(new InodeId(file), unreachable, new ClusterId(home), mount));
     }
 
     /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, and its journal has to be replayed. */

@@ -116,7 +116,7 @@ final class JournalRecords implements LeaseJournal.Observer {
     @Override
     public void confirmed(long upTo) {
         journal.setKey(upTo);
-        release(entries.headMap(upTo, true));
+        release(entries.headMap(upTo, /* inclusive= */ true));
     }
 
     /** Deletes the records of a journal that has ended. */

@@ -34,7 +34,7 @@ final class JournalShipper {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** This is longer than an election. It doubles with each attempt, in case the cluster is merely slow. */
-    private static final Duration CLUSTER_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(3);
 
     private final HeldLeases held;
     private final NewFiles files;
@@ -42,7 +42,7 @@ final class JournalShipper {
     private final LeaseOptions options;
 
     /** Fair, so that a thread whose entries were shipped by another returns before the next batch. */
-    private final ReentrantLock order = new ReentrantLock(true);
+    private final ReentrantLock order = new ReentrantLock(/* fair= */ true);
 
     JournalShipper(HeldLeases held, NewFiles files, Connection connection, LeaseOptions options) {
         this.held = held;
@@ -173,18 +173,18 @@ final class JournalShipper {
         while (true) {
             // Nothing would collect contents that are stored after the journal was discarded.
             held.awaitRenewal(holder);
-            Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), deadline.remaining()));
-            Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, patience);
+            Duration timeout = Collections.min(List.of(CLUSTER_TIMEOUT.plus(waited), deadline.remaining()));
+            Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, timeout);
             if (failures.isEmpty()) {
                 return;
             }
             Set<Integer> homes = held.get(holder::offeredHomes).stream()
                     .map(ClusterId::new)
-                    .filter(home -> !failures.containsKey(home) && files.answers(home))
+                    .filter(home -> !failures.containsKey(home) && files.acceptsFiles(home))
                     .map(ClusterId::value)
                     .collect(Collectors.toSet());
             failures.keySet().forEach(cluster -> held.leaveHome(holder, cluster, homes));
-            waited = waited.plus(patience);
+            waited = waited.plus(timeout);
             if (deadline.hasPassed() || waited.compareTo(options.timeout()) >= 0) {
                 FsException first = failures.values().iterator().next();
                 throw new FsException(

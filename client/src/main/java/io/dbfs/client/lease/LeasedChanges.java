@@ -185,6 +185,6 @@ record LeasedChanges(
         if (!others.isEmpty()) {
             changed.addAll(send(caller, new NameCommand.TouchInodes(others)).alsoChanged());
         }
-        return new NameOutcome(null, false, changed);
+        return new NameOutcome(null, /* created= */ false, changed);
     }
 }

@@ -131,9 +131,9 @@ record LeasedNamesClient(
     }
 
     @Override
-    public DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long watcher) {
+    public DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long subscriber) {
         return page(directory, afterCookie, limit, /* withInodes= */ false)
-                .orElseGet(() -> flushed().readNames(directory, afterCookie, limit, watcher));
+                .orElseGet(() -> flushed().readNames(directory, afterCookie, limit, subscriber));
     }
 
     private Optional<DirectoryPage> page(InodeId directory, long afterCookie, int limit, boolean withInodes) {

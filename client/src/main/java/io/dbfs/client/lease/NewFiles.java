@@ -143,7 +143,14 @@ final class NewFiles {
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
             keep(intent, file, after);
-            return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true, false);
+            return new ContentsOutcome(
+                    after.attributes(),
+                    0,
+                    0,
+                    /* cloneComplete= */ false,
+                    List.of(),
+                    /* acceptsInitialize= */ true,
+                    /* appliedEarlier= */ false);
         });
     }
 
@@ -173,7 +180,7 @@ final class NewFiles {
     }
 
     /** Returns whether a cluster would accept the files of another one. Sends a request unless the answer is cached. */
-    boolean answers(ClusterId cluster) {
+    boolean acceptsFiles(ClusterId cluster) {
         try {
             if (!accepting.contains(cluster)) {
                 observed(
@@ -200,17 +207,17 @@ final class NewFiles {
      * Stores the deferred contents of all files up to an id. Returns the clusters that failed or timed out; their files
      * stay deferred.
      */
-    Map<ClusterId, FsException> storeUpTo(long newest, Duration patience) {
+    Map<ClusterId, FsException> storeUpTo(long newest, Duration timeout) {
         List<InodeId> inodes;
         synchronized (this) {
-            inodes = files.headMap(newest, true).keySet().stream()
+            inodes = files.headMap(newest, /* inclusive= */ true).keySet().stream()
                     .map(InodeId::new)
                     .toList();
         }
         Map<ClusterId, FsException> failures = new HashMap<>();
         seal(inodes).forEach((home, contents) -> {
             try {
-                send(home, contents, patience);
+                send(home, contents, timeout);
             } catch (FsException e) {
                 if (!CLUSTER_FAILURES.contains(e.errno())) {
                     throw e;
@@ -265,8 +272,8 @@ final class NewFiles {
     }
 
     /** The command is idempotent, so a thread never waits for another one that sends the same file. */
-    private void send(ClusterId home, List<FirstContents> all, Duration patience) {
-        byReplicas(all).forEach((replicas, contents) -> send(home, replicas, contents, patience));
+    private void send(ClusterId home, List<FirstContents> all, Duration timeout) {
+        byReplicas(all).forEach((replicas, contents) -> send(home, replicas, contents, timeout));
     }
 
     /** A request has one storage class. Files that are no longer listed have been stored, so the cluster skips them. */
@@ -277,7 +284,7 @@ final class NewFiles {
         }));
     }
 
-    private void send(ClusterId home, int replicas, List<FirstContents> all, Duration patience) {
+    private void send(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
         for (int from = 0, to = 0; from < all.size(); from = to) {
             for (long size = 0; to < all.size() && size < REQUEST_BYTES && to - from < REQUEST_FILES_MAX; to++) {
                 size += all.get(to).bytes();
@@ -291,7 +298,7 @@ final class NewFiles {
                                     new ContentsCommand.Initialize(part.stream()
                                             .map(FirstContents::commit)
                                             .toList()),
-                                    patience));
+                                    timeout));
             stored(home, part);
         }
     }

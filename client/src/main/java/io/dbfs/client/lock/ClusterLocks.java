@@ -50,7 +50,7 @@ final class ClusterLocks {
     private final Executor workers;
     private final LockLedger ledger;
     private final LockRenewals renewals;
-    private final LockRenewer keeper;
+    private final LockRenewer renewer;
     private final LockRecords records;
     private final SlowLockWaits slowWaits;
     private final DeferredReleases deferred;
@@ -76,12 +76,12 @@ final class ClusterLocks {
         this.workers = workers;
         this.ledger = new LockLedger(holder, workers, this::keep, records);
         this.renewals = new LockRenewals(ledger, client, deferred, this::failWaits, settle, nanoTime, workers);
-        this.keeper = new LockRenewer(renewals, threads);
+        this.renewer = new LockRenewer(renewals, threads);
         this.slowWaits = new SlowLockWaits(ledger, client, nanoTime, workers);
     }
 
     private void keep() {
-        keeper.keep();
+        renewer.keep();
     }
 
     LockLedger ledger() {
@@ -111,7 +111,7 @@ final class ClusterLocks {
             if (ledger.grants(owner) > 0 || ledger.isLost(owner)) {
                 releaseOwner(owner, NO_BACKLOG);
             } else {
-                LockCommand release = new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true);
+                LockCommand release = new LockCommand.ReleaseOwner(owner.inode(), owner.id(), /* waitsToo= */ true);
                 sendOrDefer(owner, () -> sendRelease(release));
             }
         } catch (FsException e) {
@@ -195,7 +195,7 @@ final class ClusterLocks {
         }
         defer(owner, NO_BACKLOG, () -> {
             if (ledger.grants(owner) < 0) {
-                sendRelease(new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true));
+                sendRelease(new LockCommand.ReleaseOwner(owner.inode(), owner.id(), /* waitsToo= */ true));
             } else {
                 uncertain.add(owner);
             }
@@ -333,7 +333,7 @@ final class ClusterLocks {
                 if (!again) {
                     throw new FsException(Errno.ENOLCK, "lock lease " + used + " ended", e);
                 }
-                keeper.pause();
+                renewer.pause();
             }
         }
     }
@@ -378,7 +378,7 @@ final class ClusterLocks {
     /** Called when the mount closes. Releases all locks if the cluster can be reached. */
     void close() {
         long ending = ledger.endLease();
-        keeper.close();
+        renewer.close();
         if (ending == 0) {
             return;
         }

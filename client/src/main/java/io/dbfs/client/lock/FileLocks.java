@@ -43,7 +43,7 @@ public final class FileLocks {
     private final long holder;
     private final LockTimeouts timeouts;
     private final Executor workers;
-    private final ThreadFactory keepers;
+    private final ThreadFactory renewerThreads;
     private final AttributeService stats;
     private final KernelPages kernelPages;
     private final EofPageGuard eofPages;
@@ -51,12 +51,12 @@ public final class FileLocks {
     private final OwnerLocks owners;
     private final KeptStore store;
 
-    /** {@code keepers} creates the threads that renew leases; one runs per cluster while files there are locked. */
+    /** {@code renewerThreads} creates the threads that renew leases; one runs per cluster while files there are locked. */
     public FileLocks(
             long holder,
             LockTimeouts timeouts,
             Executor workers,
-            ThreadFactory keepers,
+            ThreadFactory renewerThreads,
             AttributeService stats,
             KernelPages kernelPages,
             EofPageGuard eofPages,
@@ -65,7 +65,7 @@ public final class FileLocks {
         this.holder = holder;
         this.timeouts = timeouts;
         this.workers = workers;
-        this.keepers = keepers;
+        this.renewerThreads = renewerThreads;
         this.stats = stats;
         this.kernelPages = kernelPages;
         this.eofPages = eofPages;
@@ -86,7 +86,7 @@ public final class FileLocks {
                         holder,
                         timeouts,
                         workers,
-                        keepers,
+                        renewerThreads,
                         new LockRecords(store, id)));
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A superset of the byte ranges that an owner has locked in a file. Not thread-safe. */
 final class HeldRanges {
-    static final Lock WHOLE_FILE = new Lock(false, true, 0, Long.MAX_VALUE, 0);
+    static final Lock WHOLE_FILE = new Lock(/* flock= */ false, /* exclusive= */ true, 0, Long.MAX_VALUE, 0);
 
     /** An owner with more ranges is taken to have locked the whole file. */
     private static final int RANGES_MAX = 16;

@@ -61,7 +61,7 @@ final class LockEndings {
     }
 
     /** Waits until the locks that are being released now are gone. Returns whether there were any. */
-    boolean await(InodeId inode, Duration patience) {
+    boolean await(InodeId inode, Duration timeout) {
         List<CompletableFuture<Void>> now =
                 List.copyOf(endings.getOrDefault(inode, Map.of()).values());
         if (now.isEmpty()) {
@@ -69,9 +69,9 @@ final class LockEndings {
         }
         try {
             CompletableFuture.allOf(now.toArray(CompletableFuture<?>[]::new))
-                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.warn("closed locks of {} are not released after {}", inode, patience);
+            LOG.warn("closed locks of {} are not released after {}", inode, timeout);
         } catch (ExecutionException e) {
             throw new IllegalStateException("releasing a lock failed", e);
         } catch (InterruptedException e) {

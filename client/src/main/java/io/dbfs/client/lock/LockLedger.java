@@ -2,8 +2,8 @@ package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.lock.LockOwners.Owner;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockFence;
-import io.dbfs.client.model.LockNews;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.takeover.LockRecords;
@@ -35,7 +35,7 @@ final class LockLedger {
 
     private final long holder;
     private final Executor workers;
-    private final Runnable keeper;
+    private final Runnable startRenewals;
 
     @GuardedBy("this")
     private final LockLease lease = new LockLease();
@@ -56,12 +56,12 @@ final class LockLedger {
     /** A renewal to send, and the end of the lease. */
     record Due(LockRenewal request, long validUntilNanos) {}
 
-    /** {@code keeper} starts the renewals of the lease unless they are running. It must not block. */
-    LockLedger(long holder, Executor workers, Runnable keeper, LockRecords records) {
+    /** {@code startRenewals} starts the renewals of the lease unless they are running. It must not block. */
+    LockLedger(long holder, Executor workers, Runnable startRenewals, LockRecords records) {
         this.holds = new LockHolds(records);
         this.holder = holder;
         this.workers = workers;
-        this.keeper = keeper;
+        this.startRenewals = startRenewals;
     }
 
     /** Adopts the locks of an earlier daemon. Those that were granted under an older lease than others are lost. */
@@ -273,7 +273,7 @@ final class LockLedger {
     @GuardedBy("this")
     private void keep() {
         if (!lease.is(0)) {
-            keeper.run();
+            startRenewals.run();
         }
     }
 
@@ -307,8 +307,8 @@ final class LockLedger {
     }
 
     /** Completes waits on other threads, because their handlers block and must not delay the next renewal. */
-    void grant(List<LockNews.Grant> grants) {
-        for (LockNews.Grant grant : grants) {
+    void grant(List<LockEvents.Grant> grants) {
+        for (LockEvents.Grant grant : grants) {
             LockWait wait = granted(grant);
             if (wait != null) {
                 workers.execute(() -> wait.granted().complete(grant.contents()));
@@ -317,7 +317,7 @@ final class LockLedger {
     }
 
     /** From here on the owner holds the lock, and loses it with the lease. */
-    private synchronized @Nullable LockWait granted(LockNews.Grant grant) {
+    private synchronized @Nullable LockWait granted(LockEvents.Grant grant) {
         LockWait wait = waits.removeGranted(grant);
         if (wait != null) {
             owners.end(wait.owner(), /* granted= */ true);

@@ -2,7 +2,7 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.lock.LockRenewer.Round;
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class LockRenewals implements LockRenewer.Work {
     private static final Logger LOG = LoggerFactory.getLogger(LockRenewals.class);
 
-    private static final Duration KEEP_PATIENCE = Duration.ofSeconds(4);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(4);
 
     private final LockLedger ledger;
     private final LocksClient client;
@@ -65,7 +65,7 @@ final class LockRenewals implements LockRenewer.Work {
             return deferred.isEmpty() ? Round.OVER : Round.FAILED;
         }
         // Renewals continue after the lease has expired here, because only the cluster can end it.
-        Round round = ask(renewal.request(), sent, KEEP_PATIENCE);
+        Round round = ask(renewal.request(), sent, RENEWAL_TIMEOUT);
         if (round == Round.FAILED && nanoTime.getAsLong() - renewal.validUntilNanos() >= 0) {
             onExpired.run();
         }
@@ -79,13 +79,13 @@ final class LockRenewals implements LockRenewer.Work {
             Round unused = ask(
                     new LockRenewal(ledger.holder(), lease, List.of(), Duration.ofMillis(1)),
                     nanoTime.getAsLong(),
-                    KEEP_PATIENCE);
+                    RENEWAL_TIMEOUT);
         }
     }
 
-    private Round ask(LockRenewal request, long sent, Duration patience) {
+    private Round ask(LockRenewal request, long sent, Duration timeout) {
         try {
-            LockNews news = client.keep(request, patience);
+            LockEvents news = client.keep(request, timeout);
             ledger.renewed(request.lease(), sent);
             ledger.grant(news.grants());
             news.inquiries().forEach(inquiry -> workers.execute(() -> settle(inquiry)));
@@ -105,7 +105,7 @@ final class LockRenewals implements LockRenewer.Work {
     }
 
     /** Answers a cluster that asks, because of another mount's request, whether locks of this mount belong to closed files. */
-    private void settle(LockNews.Inquiry inquiry) {
+    private void settle(LockEvents.Inquiry inquiry) {
         settle.accept(inquiry.inode());
         try {
             client.settled(ledger.holder(), inquiry.id());

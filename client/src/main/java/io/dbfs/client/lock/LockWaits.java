@@ -1,6 +1,6 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockRenewal;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class LockWaits {
 
     /** Removes and returns the wait of this grant, if any. */
     @Nullable
-    LockWait removeGranted(LockNews.Grant grant) {
+    LockWait removeGranted(LockEvents.Grant grant) {
         return waiting.remove(grant.ticket());
     }
 

@@ -32,10 +32,10 @@ final class OwnerLocks {
     private static final Logger LOG = LoggerFactory.getLogger(OwnerLocks.class);
 
     /** How long a refused lock request waits for closed locks to be released. */
-    private static final Duration SETTLE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(10);
 
     /** A number that is never assigned to an owner. */
-    private static final long NOBODY = 0;
+    private static final long NO_OWNER = 0;
 
     private final Executor workers;
     private final LockIdentities identities;
@@ -61,7 +61,8 @@ final class OwnerLocks {
 
     /** Creates a lock request. If the handle was released in the meantime, {@link #closeHandle} must be called again. */
     PendingLock lock(LockedFile file, LockOwner owner, Lock lock, boolean waits) {
-        return new LockAttempt(identities.begin(owner, lock.flock(), file), new Asking(file, lock, waits), workers);
+        return new LockAttempt(
+                identities.begin(owner, lock.flock(), file), new AttemptCalls(file, lock, waits), workers);
     }
 
     /** The conflicting lock, if any; {@code ask} queries the cluster for an owner's number. */
@@ -69,21 +70,21 @@ final class OwnerLocks {
         long number = identities
                 .find(owner, lock.flock())
                 .map(identity -> identity.owner().id())
-                .orElse(NOBODY);
+                .orElse(NO_OWNER);
         long before = endings.changes(owner.inode());
         Optional<Lock> conflict = ask.apply(number);
         return conflict.isPresent() && settle(owner.inode(), before) ? ask.apply(number) : conflict;
     }
 
     /** The effects of one attempt. */
-    private final class Asking implements LockAttempt.Calls {
+    private final class AttemptCalls implements LockAttempt.Calls {
         private final LockedFile file;
         private final Lock lock;
         private final boolean waits;
         /** Version stamp taken before the request to the cluster. */
         private volatile long stamp;
 
-        Asking(LockedFile file, Lock lock, boolean waits) {
+        AttemptCalls(LockedFile file, Lock lock, boolean waits) {
             this.file = file;
             this.lock = lock;
             this.waits = waits;
@@ -137,13 +138,13 @@ final class OwnerLocks {
      */
     private boolean settle(InodeId inode, long before) {
         order.awaitEarlier();
-        return endings.await(inode, SETTLE_PATIENCE) || endings.changes(inode) != before;
+        return endings.await(inode, SETTLE_TIMEOUT) || endings.changes(inode) != before;
     }
 
     /** Waits until all locks are released that were closed before now, because they may block another mount. */
     void settle(InodeId inode) {
         order.awaitSent();
-        endings.await(inode, SETTLE_PATIENCE);
+        endings.await(inode, SETTLE_TIMEOUT);
     }
 
     void unlock(LockOwner owner, Lock lock) {

@@ -22,7 +22,7 @@ public record ChunkPlacement(
 
     /** A placement that lists all replicas. */
     public ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
-        this(chunk, replicas, capability, false);
+        this(chunk, replicas, capability, /* hasDeadReplica= */ false);
     }
 
     /** A placement without a capability. */

@@ -40,7 +40,7 @@ public record ContentsAttributes(
 
     /** Returns the attributes of a file that was never written, or of an inode that is not a regular file. */
     public static ContentsAttributes none(InodeId inode) {
-        return new ContentsAttributes(inode, false, 0, 0, 0, 0, 0, 0, 0, 0, InodeFlags.NONE);
+        return new ContentsAttributes(inode, /* exists= */ false, 0, 0, 0, 0, 0, 0, 0, 0, InodeFlags.NONE);
     }
 
     public ContentsAttributes withSizeBytes(long newSizeBytes) {

@@ -34,7 +34,7 @@ public sealed interface ContentsCommand {
      * @param version the file is durable up to this version
      */
     record Durability(boolean newChunks, long version) {
-        public static final Durability NONE = new Durability(false, 0);
+        public static final Durability NONE = new Durability(/* newChunks= */ false, 0);
     }
 
     /**

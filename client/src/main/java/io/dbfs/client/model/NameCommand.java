@@ -67,11 +67,13 @@ public sealed interface NameCommand {
 
         /** A new regular file whose contents are to be in a given cluster. */
         public static Create fileIn(EntryName entry, int mode, ClusterId home) {
-            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, true, home, null);
+            return new Create(
+                    entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, /* exclusive= */ true, home, null);
         }
 
         public static Create directory(EntryName entry, int mode) {
-            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true, null, null);
+            return new Create(
+                    entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, /* exclusive= */ true, null, null);
         }
 
         /** A directory among the transfers, for a tree that will be moved to {@code destination}. */
@@ -82,18 +84,26 @@ public sealed interface NameCommand {
                     mode & PERMISSIONS,
                     0,
                     NO_TARGET,
-                    true,
+                    /* exclusive= */ true,
                     null,
                     destination);
         }
 
         /** The mode includes the type bits, as in mknod(2). */
         public static Create node(EntryName entry, int mode, long device) {
-            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true, null, null);
+            return new Create(
+                    entry,
+                    InodeType.ofMode(mode),
+                    mode & PERMISSIONS,
+                    device,
+                    NO_TARGET,
+                    /* exclusive= */ true,
+                    null,
+                    null);
         }
 
         public static Create symlink(EntryName entry, byte[] target) {
-            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true, null, null);
+            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, /* exclusive= */ true, null, null);
         }
 
         @Override
@@ -157,7 +167,7 @@ public sealed interface NameCommand {
      */
     record RemoveDirectory(EntryName entry, boolean onlyPlain) implements OfEntry {
         public RemoveDirectory(EntryName entry) {
-            this(entry, false);
+            this(entry, /* onlyPlain= */ false);
         }
 
         @Override

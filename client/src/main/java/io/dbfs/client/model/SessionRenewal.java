@@ -16,7 +16,7 @@ import java.util.Optional;
 public record SessionRenewal(
         List<InodeId> orphans,
         List<String> supernodes,
-        Optional<ProfileOrder> profile,
+        Optional<ProfilingRequest> profile,
         String systemId,
         QuotaKinds quotas) {
     public SessionRenewal {
@@ -25,5 +25,5 @@ public record SessionRenewal(
     }
 
     /** Asks a mount to record its slowest operations for some time. */
-    public record ProfileOrder(long id, Duration duration) {}
+    public record ProfilingRequest(long id, Duration duration) {}
 }

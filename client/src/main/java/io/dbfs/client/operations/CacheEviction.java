@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Empties a mount's caches, so that the next operations ask the servers. Unwritten data is not affected. Thread-safe; blocks. */
 public record CacheEviction(
         NamesClient names,
-        InvalidationSubscriptions watches,
+        InvalidationSubscriptions subscriptions,
         AttributeService stats,
         BlockCache blocks,
         KernelPages kernelPages,
@@ -24,7 +24,7 @@ public record CacheEviction(
     /** The kernel's names and attributes are not dropped, because they expire within seconds. */
     public void run() {
         names.returnLeases();
-        watches.invalidateAll();
+        subscriptions.invalidateAll();
         stats.forgetMaps();
         blocks.clear();
         for (InodeId file : kernelPages.forgetAll()) {

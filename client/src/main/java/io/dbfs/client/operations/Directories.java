@@ -86,7 +86,7 @@ public final class Directories {
     /** The entries after cookie {@code after}, in the order of cookies, with attributes for each or for none. */
     private record Page(long after, DirectoryPage listing, List<Attributes> attributes) {
         static final Page NONE =
-                new Page(-1, new DirectoryPage(InodeId.ROOT, List.of(), List.of(), false, 0), List.of());
+                new Page(-1, new DirectoryPage(InodeId.ROOT, List.of(), List.of(), /* end= */ false, 0), List.of());
 
         /**
          * Returns the page to keep for the next read. It omits the attributes, because programs may have changed the
@@ -297,12 +297,15 @@ public final class Directories {
 
         void opened(InodeId directory) {
             directories.merge(
-                    directory, new Open(1, false), (open, one) -> new Open(open.handles() + 1, open.removed()));
+                    directory,
+                    new Open(1, /* removed= */ false),
+                    (open, one) -> new Open(open.handles() + 1, open.removed()));
         }
 
         /** Called when a directory was removed. Returns whether it is open here; {@link #closed} then reports its last close. */
         boolean removed(InodeId directory) {
-            return directories.computeIfPresent(directory, (key, open) -> new Open(open.handles(), true)) != null;
+            return directories.computeIfPresent(directory, (key, open) -> new Open(open.handles(), /* removed= */ true))
+                    != null;
         }
 
         /** Returns whether that was the last handle of a removed directory. */

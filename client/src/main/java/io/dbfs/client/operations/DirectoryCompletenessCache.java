@@ -45,7 +45,7 @@ final class DirectoryCompletenessCache {
      * its state changes under one lock.
      */
     @GuardedBy("this")
-    private final Map<InodeId, CachedNames> directories = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<InodeId, CachedNames> directories = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     @GuardedBy("this")
     private int hashCount;
@@ -71,7 +71,7 @@ final class DirectoryCompletenessCache {
     }
 
     /** The next page to list. */
-    private record Page(CachedNames cached, long after, long watcher) {}
+    private record Page(CachedNames cached, long after, long subscriber) {}
 
     DirectoryCompletenessCache(NamesClient names, CacheValidity validity) {
         this.names = names;
@@ -140,8 +140,8 @@ final class DirectoryCompletenessCache {
                     : Math.min(2 * cached.refreshThreshold, REFRESH_THRESHOLD_MAX);
             restart(cached);
         }
-        long watcher = validity.names().watcher();
-        if (cached.complete || cached.misses < cached.refreshThreshold || !validity.keepsEntries() || watcher == 0) {
+        long subscriber = validity.names().subscriber();
+        if (cached.complete || cached.misses < cached.refreshThreshold || !validity.keepsEntries() || subscriber == 0) {
             return null;
         }
         if (!cached.started) {
@@ -150,13 +150,13 @@ final class DirectoryCompletenessCache {
         }
         cached.misses = 0;
         cached.listing = true;
-        return new Page(cached, cached.after, watcher);
+        return new Page(cached, cached.after, subscriber);
     }
 
     private void list(InodeId directory, Page page) {
         DirectoryPage reply = null;
         try {
-            reply = names.readNames(directory, page.after(), PAGE_ENTRIES, page.watcher());
+            reply = names.readNames(directory, page.after(), PAGE_ENTRIES, page.subscriber());
         } finally {
             update(directory, page.cached(), reply);
         }

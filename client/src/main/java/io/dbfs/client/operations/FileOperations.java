@@ -195,7 +195,7 @@ public final class FileOperations {
         eofPages.free(file);
         boolean keepCache = kernelPages.keepAt(file.inode(), file.contents().version());
         // The kernel would split appends at page boundaries, and cache them at the file size that it last saw.
-        boolean direct = (flags.appends() && flags.writes()) || eofPages.isReadPastPages(file);
+        boolean direct = (flags.appends() && flags.writes()) || eofPages.bypassesPageCache(file);
         HandleId handle = handles.add(
                 intent,
                 new FileHandle(

@@ -136,7 +136,7 @@ public final class FileTransfers {
         files.dropCapability(caller, file);
         if (!handle.usesPages(flags)) {
             write(caller.intent(), handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
-            eofPages.extendedPastPages(file);
+            eofPages.extendedBypassingPages(file);
         } else if (flags.appends()) {
             appendThroughPages(caller.intent(), handle, offset, source);
         } else {

@@ -74,7 +74,8 @@ public record ObjectOperations(
 
     /** This variant accepts a neighbour that may be in a snapshot. */
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
-        return files.createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, false, homeOf(neighbour), 0));
+        return files.createUnnamed(
+                caller, new NameCommand.CreateUnnamed(parent, mode, /* staysUnnamed= */ false, homeOf(neighbour), 0));
     }
 
     @Override
@@ -96,7 +97,7 @@ public record ObjectOperations(
                 new NameCommand.CreateUnnamed(
                         parent,
                         mode,
-                        false,
+                        /* staysUnnamed= */ false,
                         neighbour.map(ObjectOperations::homeOf).orElse(null),
                         replicas));
     }
@@ -135,7 +136,7 @@ public record ObjectOperations(
         if (!supernode.isPlain(caller, directory)) {
             throw new FsException(Errno.ENOTEMPTY, "the directory has settings of its own");
         }
-        names.execute(caller, new NameCommand.RemoveDirectory(new EntryName(parent, name), true));
+        names.execute(caller, new NameCommand.RemoveDirectory(new EntryName(parent, name), /* onlyPlain= */ true));
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class RangeCopies {
         FileHandle to = files.loaded(target.handle());
         FileOperations.commit(to);
         long copied = to.file().writer().copyFrom(intent, source, epoch, offset, target.offset(), length);
-        eofPages.extendedPastPages(to.file());
+        eofPages.extendedBypassingPages(to.file());
         return copied;
     }
 }

@@ -145,7 +145,8 @@ final class SnapshotFileSystem extends ReadOnlySnapshots {
             nodes.requireLive(inode);
         }
         Node node = nodes.node(inode);
-        return new Opened(files.open(caller, node.epoch(), identity(node)), false, false);
+        return new Opened(
+                files.open(caller, node.epoch(), identity(node)), /* keepCache= */ false, /* directIo= */ false);
     }
 
     private Identity identity(Node node) {

@@ -66,7 +66,7 @@ final class SnapshotNodes implements SnapshotNumbering {
     private final Map<Range, Long> numbers = new HashMap<>();
 
     @GuardedBy("this")
-    private final LinkedHashMap<Long, Range> ranges = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Long, Range> ranges = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     @GuardedBy("this")
     private long last;

@@ -250,7 +250,7 @@ final class SnapshotTree {
                         FIRST_COOKIE + found.snapshot().epoch(),
                         enter(found, found.snapshot().name())))
                 .toList();
-        return new Page(0, entries, true);
+        return new Page(0, entries, /* end= */ true);
     }
 
     private Page entries(Node directory, long after) {

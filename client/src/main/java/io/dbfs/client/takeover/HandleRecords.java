@@ -23,15 +23,15 @@ public final class HandleRecords {
      */
     public record Target(InodeId inode, boolean isDirectory, int flags, boolean directIo, long epoch) {
         public static Target file(InodeId inode, int flags, boolean directIo) {
-            return new Target(inode, false, flags, directIo, 0);
+            return new Target(inode, /* isDirectory= */ false, flags, directIo, 0);
         }
 
         public static Target directory(InodeId inode) {
-            return new Target(inode, true, 0, false, 0);
+            return new Target(inode, /* isDirectory= */ true, 0, /* directIo= */ false, 0);
         }
 
         public static Target inSnapshot(InodeId inode, long epoch) {
-            return new Target(inode, false, 0, false, epoch);
+            return new Target(inode, /* isDirectory= */ false, 0, /* directIo= */ false, epoch);
         }
     }
 

@@ -78,7 +78,8 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
         return store.claim(RecordKind.DEFERRED_UNLOCK).stream()
                 .map(record -> {
                     ReleaseLock message = record.parse(ReleaseLock.parser());
-                    Lock range = new Lock(message.getFlock(), false, message.getStart(), message.getEnd(), 0);
+                    Lock range = new Lock(
+                            message.getFlock(), /* exclusive= */ false, message.getStart(), message.getEnd(), 0);
                     return new InheritedUnlock(
                             new ClusterId((int) record.owner()),
                             new LockCommand.Release(new InodeId(message.getInode()), message.getOwner(), range),

@@ -106,7 +106,7 @@ final class ShortCircuitTest {
             for (int length : new int[] {1, 4096, 2 * BLOCK}) {
                 int count = Math.min(length, CHUNK_BYTES - from);
                 ByteBuffer target = ByteBuffer.allocateDirect(count);
-                assertTrue(transport.readHere(nodes.placement(ID.value(), 1), from, target), from + " " + length);
+                assertTrue(transport.readLocal(nodes.placement(ID.value(), 1), from, target), from + " " + length);
                 byte[] found = new byte[count];
                 target.get(found);
                 assertArrayEquals(Arrays.copyOfRange(bytes, from, from + count), found, from + " " + length);
@@ -114,8 +114,8 @@ final class ShortCircuitTest {
         }
         // Beyond the end, and where the chunk has no replica on this host.
         ByteBuffer two = ByteBuffer.allocateDirect(2);
-        assertFalse(transport.readHere(nodes.placement(ID.value(), 1), CHUNK_BYTES - 1, two));
-        assertFalse(transport.readHere(nodes.placement(ID.value(), 2), 0, two));
+        assertFalse(transport.readLocal(nodes.placement(ID.value(), 1), CHUNK_BYTES - 1, two));
+        assertFalse(transport.readLocal(nodes.placement(ID.value(), 2), 0, two));
     }
 
     @Test
@@ -128,7 +128,7 @@ final class ShortCircuitTest {
         upload.seal(true).get(60, TimeUnit.SECONDS);
         awaitOpenFile();
         ByteBuffer target = ByteBuffer.allocateDirect(4096);
-        assertTrue(transport.readHere(chunk, 63 << 20, target));
+        assertTrue(transport.readLocal(chunk, 63 << 20, target));
         assertEquals(63, target.get(0));
     }
 

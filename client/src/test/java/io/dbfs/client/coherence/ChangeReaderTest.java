@@ -68,12 +68,12 @@ final class ChangeReaderTest {
     @Test
     void nothingIsCoveredBeforeAPingIsAnswered() {
         assertFalse(coverage.isAlive());
-        assertEquals(0, coverage.watcher());
+        assertEquals(0, coverage.subscriber());
         long ping = reader.ping();
         apply(everything(ping));
         assertEquals(1, acknowledgements, "invalidations are acknowledged");
         assertTrue(coverage.isAlive());
-        assertEquals(SESSION, coverage.watcher());
+        assertEquals(SESSION, coverage.subscriber());
         assertEquals(1, reader.acknowledged());
     }
 
@@ -154,7 +154,7 @@ final class ChangeReaderTest {
         assertTrue(reader.end());
         assertFalse(reader.end(), "ended once");
         assertFalse(coverage.isAlive());
-        assertEquals(0, coverage.watcher());
+        assertEquals(0, coverage.subscriber());
         apply(everything(reader.ping()));
         assertFalse(coverage.isAlive());
     }

@@ -108,8 +108,8 @@ class ZeroFilledTailTest {
         zeros.made(100, 4096);
         leave(300);
 
-        assertEquals(100, zeros.reportableSize(300, NOW + ZeroFilledTail.PATIENCE_NANOS - 1));
-        assertEquals(300, zeros.reportableSize(300, NOW + ZeroFilledTail.PATIENCE_NANOS));
+        assertEquals(100, zeros.reportableSize(300, NOW + ZeroFilledTail.WITHHOLD_NANOS_MAX - 1));
+        assertEquals(300, zeros.reportableSize(300, NOW + ZeroFilledTail.WITHHOLD_NANOS_MAX));
     }
 
     private Leaving leave(long size) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.model.SessionRenewal.ProfilingRequest;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
@@ -167,7 +167,7 @@ class OperationsInFlightTest {
     void aProfileHasTheSlowestAndWhatTheyWaitedForLongest() {
         run(1, Caller.ROOT, 0);
         assertEquals(Optional.empty(), operations.profiled());
-        Optional<ProfileOrder> order = Optional.of(new ProfileOrder(5, Duration.ofSeconds(10)));
+        Optional<ProfilingRequest> order = Optional.of(new ProfilingRequest(5, Duration.ofSeconds(10)));
         operations.profile(order);
         ThreadOperation thread = operations.begin("fsync", FILE, Caller.ROOT);
         thread.waitFor("supernode", "a:7400");

@@ -238,7 +238,7 @@ final class EofPageGuardTest {
             assertion.run();
         } catch (AssertionFailedError e) {
             Assumptions.assumeTrue(
-                    System.nanoTime() - startNanos < ZeroFilledTail.PATIENCE_NANOS,
+                    System.nanoTime() - startNanos < ZeroFilledTail.WITHHOLD_NANOS_MAX,
                     "this machine was too slow for the check");
             throw e;
         }

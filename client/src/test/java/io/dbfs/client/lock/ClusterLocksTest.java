@@ -44,9 +44,9 @@ final class ClusterLocksTest {
                 7,
                 timeouts,
                 Runnable::run,
-                keeper -> new Thread(() -> {
+                renewer -> new Thread(() -> {
                     outage.join();
-                    keeper.run();
+                    renewer.run();
                 }),
                 new LockRecords(KeptStore.NONE, new ClusterId(1)));
         try {

@@ -3,7 +3,7 @@ package io.dbfs.client.lock;
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.LockCommand;
-import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
@@ -130,7 +130,7 @@ final class MemoryLocks implements LocksClient {
     }
 
     @Override
-    public synchronized LockNews keep(LockRenewal renewal, Duration patience) {
+    public synchronized LockEvents keep(LockRenewal renewal, Duration patience) {
         beforeRenewal.run();
         asked = true;
         notifyAll();
@@ -145,11 +145,11 @@ final class MemoryLocks implements LocksClient {
             asked = false;
         }
         answers = false;
-        List<LockNews.Grant> grants = renewal.waiting().stream()
+        List<LockEvents.Grant> grants = renewal.waiting().stream()
                 .filter(waiting -> queue.stream().noneMatch(other -> other.ticket() == waiting.ticket()))
-                .map(granted -> new LockNews.Grant(granted.ticket(), CONTENTS))
+                .map(granted -> new LockEvents.Grant(granted.ticket(), CONTENTS))
                 .toList();
-        return new LockNews(grants, List.of());
+        return new LockEvents(grants, List.of());
     }
 
     /** Whether a renewal is blocked. */

@@ -95,7 +95,7 @@ final class OwnerLocksModelTest {
 
     private final MemoryLocks cluster = new MemoryLocks();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
-    private final List<Thread> keepers = new CopyOnWriteArrayList<>();
+    private final List<Thread> renewers = new CopyOnWriteArrayList<>();
     private final OwnerLocks locks = new OwnerLocks(tasks::add, 0);
     private final ClusterLocks clusterLocks = new ClusterLocks(
             cluster,
@@ -103,7 +103,7 @@ final class OwnerLocksModelTest {
             7,
             new LockTimeouts(Duration.ofSeconds(30), false, () -> 0L),
             tasks::add,
-            this::keeper,
+            this::renewer,
             new LockRecords(KeptStore.NONE, new ClusterId(1)));
     private final List<Program> programs = new ArrayList<>();
     private final TreeSet<Long> freeNumbers = new TreeSet<>();
@@ -147,9 +147,9 @@ final class OwnerLocksModelTest {
         }
     };
 
-    private Thread keeper(Runnable work) {
+    private Thread renewer(Runnable work) {
         Thread thread = DaemonThreads.create("keeper", work);
-        keepers.add(thread);
+        renewers.add(thread);
         return thread;
     }
 
@@ -341,7 +341,7 @@ final class OwnerLocksModelTest {
     private boolean isAsked() {
         long begin = System.nanoTime();
         while (!cluster.isAsked()) {
-            if (keepers.stream().noneMatch(Thread::isAlive)) {
+            if (renewers.stream().noneMatch(Thread::isAlive)) {
                 return false;
             }
             assertTrue(System.nanoTime() - begin < AWAIT_NANOS, "the keeper neither asks nor ends");

@@ -67,7 +67,7 @@ final class DaemonProcess {
         return connection.equals(socket);
     }
 
-    void tell(Verb verb, @Nullable ReadableFile file, String... arguments) {
+    void send(Verb verb, @Nullable ReadableFile file, String... arguments) {
         if (socket != null) {
             socket.offer(verb, file, arguments);
         }
@@ -87,7 +87,7 @@ final class DaemonProcess {
 
     /** Asks a daemon that is serving to flush for at most this time, and to exit without unmounting. */
     void retire(Duration flush) {
-        tell(Verb.RETIRE, null, Long.toString(flush.toSeconds()));
+        send(Verb.RETIRE, null, Long.toString(flush.toSeconds()));
         watched.limit(flush.plus(EXIT_TIMEOUT));
     }
 

@@ -231,7 +231,7 @@ public final class Keeper {
     private void welcome(DaemonProcess daemon, KeeperSocket peer) {
         boolean isStandby = daemon.equals(standby);
         daemon.connected(peer);
-        daemon.tell(
+        daemon.send(
                 Verb.WELCOME,
                 custody.hasMount() ? custody.memory() : null,
                 (isStandby ? counts.reloaded() : counts)
@@ -328,7 +328,7 @@ public final class Keeper {
         } else if (current.stage() == Stage.READY && retiring == null && host.owns()) {
             host.announce(current.watched());
             current.reach(Stage.TAKING_OVER);
-            current.tell(Verb.TAKE_OVER, custody.connection());
+            current.send(Verb.TAKE_OVER, custody.connection());
         }
     }
 

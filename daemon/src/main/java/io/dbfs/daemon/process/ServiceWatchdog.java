@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ServiceWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceWatchdog.class);
     /** The number of messages per watchdog timeout. It allows for one late and one lost message. */
-    private static final int REPORTS_IN_TIME = 3;
+    private static final int REPORTS_PER_TIMEOUT = 3;
 
     private final Runnable report;
     private boolean blocked;
@@ -40,7 +40,7 @@ public final class ServiceWatchdog {
         }
         ServiceWatchdog watchdog = new ServiceWatchdog(SystemdNotifier::alive);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("watchdog"));
-        long period = Math.max(1, time.toMillis() / REPORTS_IN_TIME);
+        long period = Math.max(1, time.toMillis() / REPORTS_PER_TIMEOUT);
         var unused = timer.scheduleAtFixedRate(watchdog::check, 0, period, TimeUnit.MILLISECONDS);
     }
 

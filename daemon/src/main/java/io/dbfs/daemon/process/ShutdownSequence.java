@@ -52,7 +52,7 @@ public final class ShutdownSequence implements AutoCloseable {
     }
 
     /** Requests the shutdown: {@link #awaitEnd} returns. */
-    public void askToEnd() {
+    public void requestShutdown() {
         requested.countDown();
     }
 

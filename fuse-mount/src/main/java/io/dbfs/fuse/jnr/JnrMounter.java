@@ -56,7 +56,7 @@ public final class JnrMounter {
     private static Pointer setup(LibFuse libfuse, FuseOperations operations, Path directory, List<String> options) {
         Runtime runtime = Runtime.getSystemRuntime();
         List<String> words = List.of("dbfs", "-f", "-o", String.join(",", options), directory.toString());
-        Pointer cells = Memory.allocateDirect(runtime, 2 * runtime.addressSize(), true);
+        Pointer cells = Memory.allocateDirect(runtime, 2 * runtime.addressSize(), /* clear= */ true);
         PrintedErrors.Attempt<Pointer> attempt = PrintedErrors.of(() -> Arguments.of(runtime, words)
                 .lendTo(arguments -> libfuse.setup(
                         arguments.count(),

@@ -22,7 +22,7 @@ final class PathCache {
     private final int maxEntries;
 
     @GuardedBy("this")
-    private final Map<Key, Cached> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, Cached> entries = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     PathCache(FileSystem fileSystem, LongSupplier nanoClock, int maxEntries) {
         this.fileSystem = fileSystem;

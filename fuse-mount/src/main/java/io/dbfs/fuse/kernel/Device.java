@@ -41,7 +41,7 @@ final class Device implements Outlet {
             if (length == 0 || length == -Errno.ENODEV.code()) {
                 return UNMOUNTED;
             }
-            if (!isPassing((int) -length)) {
+            if (!isTransient((int) -length)) {
                 LOG.error("receive: reading requests failed with errno {}", -length);
                 return UNMOUNTED;
             }
@@ -49,7 +49,7 @@ final class Device implements Outlet {
     }
 
     /** ENOENT: the request was interrupted before it was read. */
-    private static boolean isPassing(int errno) {
+    private static boolean isTransient(int errno) {
         return errno == Errno.EINTR.code() || errno == Errno.EAGAIN.code() || errno == Errno.ENOENT.code();
     }
 

@@ -22,7 +22,7 @@ final class DeviceKernelCache implements KernelCache {
     private static final int FUSE_NOTIFY_INVAL_ENTRY = 3;
     private static final int MAX_NOTICE_BYTES = 512;
     /** An offset that selects attributes only, no pages. */
-    private static final long ATTRIBUTES_ALONE = -1;
+    private static final long ATTRIBUTES_ONLY = -1;
 
     private static final int FUSE_EXPIRE_ONLY = 1;
     /**
@@ -74,7 +74,7 @@ final class DeviceKernelCache implements KernelCache {
 
     @Override
     public void invalidateAttributes(InodeId inode) {
-        invalidateInode(inode, ATTRIBUTES_ALONE, 0);
+        invalidateInode(inode, ATTRIBUTES_ONLY, 0);
     }
 
     @Override
@@ -92,7 +92,7 @@ final class DeviceKernelCache implements KernelCache {
     @Override
     public void invalidateInode(InodeId inode, long offset, long lengthBytes) {
         send(
-                offset == ATTRIBUTES_ALONE ? outlet : blockingOutlet,
+                offset == ATTRIBUTES_ONLY ? outlet : blockingOutlet,
                 notice -> notice.begin(FUSE_NOTIFY_INVAL_INODE)
                         .putLong(nodes.node(inode))
                         .putLong(offset)

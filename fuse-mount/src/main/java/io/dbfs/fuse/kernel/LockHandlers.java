@@ -42,8 +42,8 @@ final class LockHandlers {
     }
 
     /** The fields of a request. */
-    private record Wish(LockOwner owner, int type, Lock lock) {
-        static Wish read(Request in) {
+    private record LockArguments(LockOwner owner, int type, Lock lock) {
+        static LockArguments read(Request in) {
             HandleId handle = in.handle();
             long owner = in.u64();
             long start = in.u64();
@@ -55,14 +55,14 @@ final class LockHandlers {
                 throw new FsException(Errno.EINVAL, "lock of type " + type + ", bytes " + start + " to " + end);
             }
             Lock lock = new Lock(flock, type == F_WRLCK, start, end, pid);
-            return new Wish(new LockOwner(in.inode(), handle, owner), type, lock);
+            return new LockArguments(new LockOwner(in.inode(), handle, owner), type, lock);
         }
     }
 
     private void getLock(Request in, Reply reply) {
-        Wish wish = Wish.read(in);
-        Optional<Lock> conflict = fileSystem.testLock(wish.owner(), wish.lock());
-        Lock reported = conflict.orElse(wish.lock());
+        LockArguments arguments = LockArguments.read(in);
+        Optional<Lock> conflict = fileSystem.testLock(arguments.owner(), arguments.lock());
+        Lock reported = conflict.orElse(arguments.lock());
         int held = reported.exclusive() ? F_WRLCK : F_RDLCK;
         reply.u64(reported.start())
                 .u64(reported.end())
@@ -72,13 +72,13 @@ final class LockHandlers {
     }
 
     private void setLock(Request in, Reply reply, boolean waits) {
-        Wish wish = Wish.read(in);
-        if (wish.type() == F_UNLCK) {
-            fileSystem.unlock(wish.owner(), wish.lock());
+        LockArguments arguments = LockArguments.read(in);
+        if (arguments.type() == F_UNLCK) {
+            fileSystem.unlock(arguments.owner(), arguments.lock());
             reply.send();
             return;
         }
-        PendingLock pending = fileSystem.lock(wish.owner(), wish.lock(), waits);
+        PendingLock pending = fileSystem.lock(arguments.owner(), arguments.lock(), waits);
         if (!reply.pending().onAbandon(pending::abandon)) {
             pending.abandon();
         }
@@ -90,11 +90,12 @@ final class LockHandlers {
             return;
         }
         PendingRequest later = reply.later();
-        var unused = held.whenComplete((done, failure) -> answer(wish, pending, later, failure));
+        var unused = held.whenComplete((done, failure) -> answer(arguments, pending, later, failure));
         later.onInterrupt(pending::interrupt);
     }
 
-    private void answer(Wish wish, PendingLock pending, PendingRequest later, @Nullable Throwable failure) {
+    private void answer(
+            LockArguments arguments, PendingLock pending, PendingRequest later, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause == null) {
             if (!later.answer(Optional.empty())) {
@@ -105,7 +106,7 @@ final class LockHandlers {
         } else {
             LOG.error(
                     "SETLKW of inode {}: internal error, returned EIO",
-                    wish.owner().inode(),
+                    arguments.owner().inode(),
                     cause);
             later.answer(Optional.of(Errno.EIO));
         }

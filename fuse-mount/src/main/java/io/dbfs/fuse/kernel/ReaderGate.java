@@ -29,10 +29,10 @@ final class ReaderGate {
     private boolean ended;
 
     /** Waits until another reader is needed; false on timeout, or after {@link #end}. */
-    boolean take(Duration patience) throws InterruptedException {
+    boolean take(Duration timeout) throws InterruptedException {
         lock.lock();
         try {
-            long leftNanos = patience.toNanos();
+            long leftNanos = timeout.toNanos();
             Condition wanted = lock.newCondition();
             while (readers >= MAX_READERS && !ended && leftNanos > 0) {
                 parked.push(wanted);

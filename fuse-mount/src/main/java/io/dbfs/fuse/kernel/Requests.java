@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * requests. Therefore slow ones are polled too.
  */
 final class Requests {
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
     /** How long a terminated program waits for each file, so that its data is normally committed when it has exited. */
     private static final long EXIT_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -124,11 +124,11 @@ final class Requests {
             return;
         }
         request.interrupt();
-        look(request);
+        abortIfDying(request);
     }
 
     /** Aborts the request if the program is dying; otherwise checks again soon. */
-    private void look(PendingRequest request) {
+    private void abortIfDying(PendingRequest request) {
         if (request.isAnswered()) {
             return;
         }
@@ -136,7 +136,7 @@ final class Requests {
             request.abandon();
             return;
         }
-        schedule(() -> look(request));
+        schedule(() -> abortIfDying(request));
     }
 
     private void scheduleFlushCheck() {
@@ -164,7 +164,7 @@ final class Requests {
 
     private void schedule(Runnable check) {
         try {
-            ScheduledFuture<?> unused = timer.schedule(check, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> unused = timer.schedule(check, POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException ended) {
             // The mount has ended, and all waits with it.
         }

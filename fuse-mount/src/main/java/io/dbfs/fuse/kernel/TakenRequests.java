@@ -22,9 +22,9 @@ final class TakenRequests implements RequestOrder {
     private static final Logger LOG = LoggerFactory.getLogger(TakenRequests.class);
 
     /** After this timeout a thread is assumed to have no request; a lock that has just been released may then be refused. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final long LOOK_NANOS = 50_000;
+    private static final long POLL_NANOS = 50_000;
 
     private final ThreadStates states;
     private final int descriptor;
@@ -44,7 +44,7 @@ final class TakenRequests implements RequestOrder {
         private final AtomicLong steps = new AtomicLong();
 
         /** The thread is about to read a request. */
-        void takes() {
+        void beginRead() {
             step(false);
         }
 
@@ -96,7 +96,7 @@ final class TakenRequests implements RequestOrder {
             if (isOver(begin)) {
                 return;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         pass(begin);
     }
@@ -117,10 +117,10 @@ final class TakenRequests implements RequestOrder {
                 return asleep;
             }
             if (isOver(begin)) {
-                LOG.warn("{} threads have not registered their requests after {}", taking.size(), PATIENCE);
+                LOG.warn("{} threads have not registered their requests after {}", taking.size(), REGISTRATION_TIMEOUT);
                 return asleep;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
@@ -130,6 +130,6 @@ final class TakenRequests implements RequestOrder {
     }
 
     private boolean isOver(long begin) {
-        return nanoTime.getAsLong() - begin > PATIENCE.toNanos();
+        return nanoTime.getAsLong() - begin > REGISTRATION_TIMEOUT.toNanos();
     }
 }

@@ -27,7 +27,7 @@ final class Workers {
     private static final Duration SLOT_KEPT = Duration.ofSeconds(15);
 
     /** How long an idle thread lives after it has released its memory. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     /** A request is assumed to cause the crashes if this many successors have died while serving it. */
     private static final int ATTEMPTS_MAX = 10;
@@ -121,7 +121,7 @@ final class Workers {
             return true;
         }
         memory.clear();
-        return turns.take(PATIENCE);
+        return turns.take(IDLE_TIMEOUT);
     }
 
     private void serve() {
@@ -132,7 +132,7 @@ final class Workers {
             Reply reply = new Reply(memory, device);
             while (takeTurn(memory)) {
                 memory.prepare();
-                reader.takes();
+                reader.beginRead();
                 int length = device.receive(memory.requestAddress(), memory.requestCapacity());
                 if (length == Device.UNMOUNTED) {
                     reader.registered();

@@ -19,7 +19,7 @@ public final class Arguments {
     private Arguments(Runtime runtime, List<String> words) {
         count = words.size();
         texts = words.stream().map(word -> text(runtime, word)).toList();
-        vector = Memory.allocateDirect(runtime, (count + 1) * runtime.addressSize(), true);
+        vector = Memory.allocateDirect(runtime, (count + 1) * runtime.addressSize(), /* clear= */ true);
         for (int i = 0; i < count; i++) {
             vector.putPointer((long) i * runtime.addressSize(), texts.get(i));
         }
@@ -31,7 +31,7 @@ public final class Arguments {
 
     private static Pointer text(Runtime runtime, String word) {
         byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
-        Pointer memory = Memory.allocateDirect(runtime, bytes.length + 1, true);
+        Pointer memory = Memory.allocateDirect(runtime, bytes.length + 1, /* clear= */ true);
         memory.put(0, bytes, 0, bytes.length);
         return memory;
     }

@@ -57,7 +57,7 @@ public final class Unmounter {
         if (LibC.isRoot()) {
             requireGone(LibC.unmount(directory.toString(), UMOUNT_NOFOLLOW));
         } else {
-            requireNoComplaint(runFusermount("-u"));
+            requireSuccess(runFusermount("-u"));
         }
     }
 
@@ -84,7 +84,7 @@ public final class Unmounter {
         if (LibC.isRoot()) {
             requireGone(LibC.unmount(directory.toString(), MNT_DETACH | UMOUNT_NOFOLLOW));
         } else {
-            requireNoComplaint(runFusermount("-uz"));
+            requireSuccess(runFusermount("-uz"));
         }
     }
 
@@ -103,8 +103,8 @@ public final class Unmounter {
         };
     }
 
-    private void requireNoComplaint(Optional<String> complaint) {
-        complaint.ifPresent(words -> {
+    private void requireSuccess(Optional<String> error) {
+        error.ifPresent(words -> {
             throw new MountException("cannot unmount " + directory + ": " + words);
         });
     }

@@ -53,7 +53,7 @@ final class TakenRequestsTest {
 
     @Test
     void aThreadThatSleepsHasNothing() {
-        reader("1").takes();
+        reader("1").beginRead();
         asleep.add("1");
         taken.awaitEarlier();
         assertEquals(1, looked);
@@ -62,7 +62,7 @@ final class TakenRequestsTest {
     @Test
     void aThreadThatServesIsNotLookedAt() {
         TakenRequests.Reader reader = reader("1");
-        reader.takes();
+        reader.beginRead();
         reader.registered();
         taken.awaitEarlier();
         assertEquals(0, looked);
@@ -71,7 +71,7 @@ final class TakenRequestsTest {
     @Test
     void aThreadOnItsWayOutIsWaitedForUntilItHasRegisteredWhatItTook() {
         TakenRequests.Reader reader = reader("1");
-        reader.takes();
+        reader.beginRead();
         looks.add(() -> {});
         looks.add(() -> {});
         looks.add(reader::registered);
@@ -83,11 +83,11 @@ final class TakenRequestsTest {
     void whatIsInTheKernelIsTakenBeforeAThreadSleeps() {
         TakenRequests.Reader first = reader("1");
         TakenRequests.Reader second = reader("2");
-        first.takes();
+        first.beginRead();
         looks.add(() -> {});
         looks.add(() -> {
             first.registered();
-            second.takes();
+            second.beginRead();
         });
         looks.add(() -> asleep.add("2"));
         taken.awaitSent();
@@ -96,7 +96,7 @@ final class TakenRequestsTest {
 
     @Test
     void oneThatNeverRegistersIsNotWaitedForForEver() {
-        reader("1").takes();
+        reader("1").beginRead();
         looks.add(() -> clock.set(TimeUnit.HOURS.toNanos(1)));
         taken.awaitEarlier();
         looks.add(() -> clock.set(TimeUnit.HOURS.toNanos(2)));

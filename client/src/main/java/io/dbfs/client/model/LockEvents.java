@@ -9,8 +9,8 @@ import java.util.List;
  * @param grants requests that have been granted
  * @param inquiries to be answered once the locks of closed files are released
  */
-public record LockNews(List<Grant> grants, List<Inquiry> inquiries) {
-    public LockNews {
+public record LockEvents(List<Grant> grants, List<Inquiry> inquiries) {
+    public LockEvents {
         grants = List.copyOf(grants);
         inquiries = List.copyOf(inquiries);
     }
