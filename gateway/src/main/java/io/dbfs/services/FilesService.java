@@ -189,7 +189,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
                 queue.served().remove(stream);
                 place.close();
             });
-            queue.tell(place, ahead -> stream.announce(waiting(ahead)));
+            queue.reportPosition(place, ahead -> stream.announce(waiting(ahead)));
         } catch (RuntimeException e) {
             client.onError(Failures.of(e));
         }

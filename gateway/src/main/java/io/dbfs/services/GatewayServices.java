@@ -53,7 +53,7 @@ public final class GatewayServices implements AutoCloseable {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final Duration SWEEP_INTERVAL = BackgroundTimer.TRANSFER_SWEEP.duration();
     /** How long a client may hardly move while others wait. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final GatewayConfig config;
     private final RequestQueue queue;
@@ -77,14 +77,14 @@ public final class GatewayServices implements AutoCloseable {
     private boolean closed;
 
     public GatewayServices(GatewayConfig config) {
-        this(config, PATIENCE);
+        this(config, STALL_TIMEOUT);
     }
 
-    GatewayServices(GatewayConfig config, Duration patience) {
+    GatewayServices(GatewayConfig config, Duration stallTimeout) {
         // All connections of the gateway share the id that its session receives.
         this.config = config.withSecurity(config.security().identified());
         supernodes = config.supernodes();
-        queue = new RequestQueue(new Admission(config.runningMax(), config.waitingMax()), timer, patience);
+        queue = new RequestQueue(new Admission(config.runningMax(), config.waitingMax()), timer, stallTimeout);
         threads = new ThreadPoolExecutor(
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), DaemonThreads.factory("gateway"));
         threads.allowCoreThreadTimeOut(true);

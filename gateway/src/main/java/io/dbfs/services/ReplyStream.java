@@ -132,7 +132,7 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
 
     private void send() {
         try {
-            for (int sent = 0; goesOn(); sent++) {
+            for (int sent = 0; shouldSend(); sent++) {
                 if (sent == TURN_MESSAGES) {
                     continueLater();
                     return;
@@ -164,7 +164,7 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
     }
 
     /** Whether to send now; otherwise {@link #more} goes on, or the call has ended. */
-    private boolean goesOn() {
+    private boolean shouldSend() {
         FsException reason;
         synchronized (this) {
             if (!stopped) {

@@ -29,11 +29,11 @@ final class RequestQueue {
 
     private record News(IntConsumer listener, int told) {}
 
-    /** @param patience how long a client may hardly move while others wait */
-    RequestQueue(Admission admission, ScheduledExecutorService timer, Duration patience) {
+    /** @param stallTimeout how long a client may hardly move while others wait */
+    RequestQueue(Admission admission, ScheduledExecutorService timer, Duration stallTimeout) {
         this.admission = admission;
         this.timer = timer;
-        this.served = new SlowClients((int) Math.max(1, patience.toMillis() / INTERVAL_MILLIS));
+        this.served = new SlowClients((int) Math.max(1, stallTimeout.toMillis() / INTERVAL_MILLIS));
     }
 
     Admission admission() {
@@ -49,7 +49,7 @@ final class RequestQueue {
      *
      * @param listener must not block
      */
-    void tell(Place place, IntConsumer listener) {
+    void reportPosition(Place place, IntConsumer listener) {
         OptionalInt ahead = admission.ahead(place);
         if (ahead.isPresent()) {
             listener.accept(ahead.getAsInt());
@@ -63,7 +63,7 @@ final class RequestQueue {
         if (!transferId.isEmpty()) {
             transfers.put(transferId, place);
         }
-        tell(place, ahead -> {});
+        reportPosition(place, ahead -> {});
     }
 
     void leave(String transferId, Place place) {
@@ -88,17 +88,17 @@ final class RequestQueue {
 
     private void schedule() {
         if (isScheduled.compareAndSet(false, true)) {
-            Future<?> unused = timer.schedule(this::look, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> unused = timer.schedule(this::check, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void look() {
+    private void check() {
         isScheduled.set(false);
         waiting.keySet().forEach(place -> waiting.computeIfPresent(place, this::news));
         if (waiting.isEmpty()) {
             served.forget();
         } else {
-            served.look();
+            served.check();
             schedule();
         }
     }

@@ -14,15 +14,15 @@ final class SlowClients {
     /** What must have moved in the time; a modem is faster. */
     private static final long BYTES_MIN = 64 << 10;
 
-    private final int looksMax;
+    private final int checksMax;
     private final Map<Served, Mark> marks = new ConcurrentHashMap<>();
 
-    /** @param looksMax a client has the time of this many calls of {@link #look} */
-    SlowClients(int looksMax) {
-        this.looksMax = looksMax;
+    /** @param checksMax a client has the time of this many calls of {@link #check} */
+    SlowClients(int checksMax) {
+        this.checksMax = checksMax;
     }
 
-    private record Mark(long bytes, int looks) {}
+    private record Mark(long bytes, int checks) {}
 
     /** A running upload or download. */
     interface Served {
@@ -42,7 +42,7 @@ final class SlowClients {
     }
 
     /** Others wait. */
-    void look() {
+    void check() {
         Consumer<Served> check = call -> marks.computeIfPresent(call, this::next);
         marks.keySet().forEach(check);
     }
@@ -52,13 +52,13 @@ final class SlowClients {
         if (moved - mark.bytes() >= BYTES_MIN) {
             return new Mark(moved, 0);
         }
-        if (mark.looks() + 1 == looksMax) {
+        if (mark.checks() + 1 == checksMax) {
             call.fail(new FsException(
                     Errno.EAGAIN,
                     "other clients are waiting, and only " + (moved - mark.bytes()) + " bytes were transferred in "
-                            + looksMax + " s (expected: >= " + BYTES_MIN + "); try again later"));
+                            + checksMax + " s (expected: >= " + BYTES_MIN + "); try again later"));
         }
-        return new Mark(mark.bytes(), mark.looks() + 1);
+        return new Mark(mark.bytes(), mark.checks() + 1);
     }
 
     /** Nobody waits any more. */

@@ -85,9 +85,9 @@ abstract class GatewaySystem {
     }
 
     /** A gateway whose clients must not be slow for longer while others wait. */
-    Gateway newGateway(int runningMax, int waitingMax, Duration patience) throws IOException {
+    Gateway newGateway(int runningMax, int waitingMax, Duration stallTimeout) throws IOException {
         GatewayConfig config = config(runningMax, waitingMax);
-        return closed(Gateway.start(config, new GatewayServices(config, patience), RefusedCalls.NOT_NOTED));
+        return closed(Gateway.start(config, new GatewayServices(config, stallTimeout), RefusedCalls.NOT_NOTED));
     }
 
     /** Returns the operations and the filesystem of another gateway. */

@@ -218,7 +218,7 @@ public final class NodeSettings {
     private static LeaderSettings leading(Settings settings) {
         return LeaderSettings.of(
                         settings.get(REPLICAS), settings.get(MIN_REPLICAS), Math.toIntExact(settings.get(CHUNK_SIZE)))
-                .withSilence(settings.get(SUSPECT_AFTER), settings.get(DEAD_AFTER))
+                .withFailureTimeouts(settings.get(SUSPECT_AFTER), settings.get(DEAD_AFTER))
                 .withRestartTimeout(settings.get(RESTART_TIMEOUT))
                 .withLockLease(settings.get(LOCK_LEASE));
     }

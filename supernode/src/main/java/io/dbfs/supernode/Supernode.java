@@ -91,7 +91,7 @@ final class Supernode implements AutoCloseable {
     private final ClusterRegistry registry;
     private final SessionLeases leases;
     private final MountProfiles profiles;
-    private final SessionReaper keeper;
+    private final SessionReaper reaper;
     private final OrphanHolders orphans;
     private final ReleaseWorker releases;
     private final MissedDeletions missedDeletions;
@@ -131,7 +131,7 @@ final class Supernode implements AutoCloseable {
             MemberQuery memberQuery,
             BiFunction<Supplier<List<String>>, Predicate<InodeId>, Usage> countUsage,
             LocalHealthInputs figures,
-            Timeouts patience,
+            Timeouts timeouts,
             Caller rootOwner,
             TransportSecurity security,
             Consumer<String> failed,
@@ -151,8 +151,8 @@ final class Supernode implements AutoCloseable {
                 random,
                 () -> state.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs())));
         mirrors =
-                new MirrorPairs(state, registry, patience.cluster(), new TimeSource(InstantSource.system(), nanoTime));
-        leases = new SessionLeases(patience.session(), new RunningClock(nanoTime));
+                new MirrorPairs(state, registry, timeouts.cluster(), new TimeSource(InstantSource.system(), nanoTime));
+        leases = new SessionLeases(timeouts.session(), new RunningClock(nanoTime));
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
         orphans = new OrphanHolders(state);
@@ -163,7 +163,7 @@ final class Supernode implements AutoCloseable {
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
         history = new ActivityRecorder(InstantSource.system());
-        keeper = new SessionReaper(state, leases);
+        reaper = new SessionReaper(state, leases);
         releases = new ReleaseWorker(state, registry, dropper);
         missedDeletions = new MissedDeletions(state, releases, dropper);
         owners = new SessionOwners(state);
@@ -238,7 +238,7 @@ final class Supernode implements AutoCloseable {
         return system.directories();
     }
 
-    SnapshotCoordinator snapshotKeeper(Channels channels) {
+    SnapshotCoordinator snapshotCoordinator(Channels channels) {
         return new SnapshotCoordinator(group, state, registry, channels, disk::isLow, TimeSource.SYSTEM);
     }
 
@@ -278,7 +278,7 @@ final class Supernode implements AutoCloseable {
                 ServerInterceptors.intercept(watching, new ExportedStreams(state)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
-                new SessionsService(state, leases, keeper, orphans, owners, profiles).bindService(),
+                new SessionsService(state, leases, reaper, orphans, owners, profiles).bindService(),
                 new RegistryService(
                                 state,
                                 registry,
@@ -313,7 +313,7 @@ final class Supernode implements AutoCloseable {
             registry.clear();
         }
         systemId.tick();
-        keeper.tick();
+        reaper.tick();
         directoryLeases.tick();
         orphans.tick();
         releases.tick();

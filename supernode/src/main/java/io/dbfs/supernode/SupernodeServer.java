@@ -297,7 +297,7 @@ public final class SupernodeServer implements AutoCloseable {
             Optional<BackupWorker> backups,
             String apiBind,
             WireServer wire,
-            Timeouts patience,
+            Timeouts timeouts,
             Caller rootOwner,
             SearchStorage.Place searchIndex,
             UsageStorage.Place usageIndex,
@@ -318,7 +318,7 @@ public final class SupernodeServer implements AutoCloseable {
                         resources.add(Usage.create(group, addresses, channels, usageIndex, openOrphans)),
                 new LocalHealthInputs(
                         new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
-                patience,
+                timeouts,
                 rootOwner,
                 wire.security(),
                 failed,
@@ -346,7 +346,7 @@ public final class SupernodeServer implements AutoCloseable {
                 resources.add(new WebConsoleService(supernode.state(), links, authority.map(AuditTail::new)));
         services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
-        SnapshotCoordinator snapshots = resources.add(supernode.snapshotKeeper(channels));
+        SnapshotCoordinator snapshots = resources.add(supernode.snapshotCoordinator(channels));
         services.add(audit.record(new SnapshotsService(supernode.state(), snapshots).bindService(), "names"));
         services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));

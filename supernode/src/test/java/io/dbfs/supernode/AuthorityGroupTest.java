@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The authority belongs to the group, not to a process. */
 @Timeout(120)
 class AuthorityGroupTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;
@@ -84,9 +84,9 @@ class AuthorityGroupTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "not within " + PATIENCE);
+            assertTrue(System.nanoTime() < deadline, "not within " + TIMEOUT);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
     }

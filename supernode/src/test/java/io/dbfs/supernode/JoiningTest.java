@@ -61,7 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class JoiningTest {
     private static final int JOINERS = 8;
-    private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
     @TempDir
     private Path directory;
@@ -88,7 +88,7 @@ class JoiningTest {
 
     /** Until the process has taken its authority from the files. */
     private void awaitAuthority() {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         GetTrustReply reply;
         do {
             reply = security().getTrust(GetTrustRequest.getDefaultInstance());

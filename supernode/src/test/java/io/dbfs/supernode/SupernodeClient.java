@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 
 /** A client that locates the supernode's leader as daemons and nodes do, for up to 30 s. */
 final class SupernodeClient implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Channels channels = new Channels();
     private final List<String> addresses;
@@ -86,7 +86,7 @@ final class SupernodeClient implements AutoCloseable {
 
     /** Creates a file, retrying until a cluster is available: on a slow host its report may expire before it is used. */
     NameOutcome createInCluster(long session, long sequence, String name) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         NameOutcome outcome;
         do {
             reportNode("local", "u", 1 << 20);
@@ -142,11 +142,11 @@ final class SupernodeClient implements AutoCloseable {
 
     /** Polls the status of the first address, leading or not, until it is as expected; a node keeps reporting there. */
     GetStatusReply awaitStatus(Predicate<GetStatusReply> expected) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         GetStatusReply status;
         do {
             RegistryBlockingStub supernode = RegistryGrpc.newBlockingStub(channels.control(addresses.get(0)))
-                    .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             NodeReportReply unused = supernode.reportNode(report("local", "u", 1 << 20));
             status = supernode.getStatus(GetStatusRequest.getDefaultInstance());
             if (expected.test(status)) {
@@ -154,7 +154,7 @@ final class SupernodeClient implements AutoCloseable {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         } while (System.nanoTime() < deadline);
-        throw new AssertionError("not as expected within " + PATIENCE + ": " + status);
+        throw new AssertionError("not as expected within " + TIMEOUT + ": " + status);
     }
 
     /** Number of entries in the root directory, by listing it. */
@@ -181,7 +181,7 @@ final class SupernodeClient implements AutoCloseable {
 
     /** Calls each address in turn until the leader answers. */
     <R> R ask(Function<Channel, R> question, Function<R, Refusal> refusal) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
             try {
                 R reply = question.apply(channels.control(addresses.get(current)));
@@ -194,7 +194,7 @@ final class SupernodeClient implements AutoCloseable {
             current = (current + 1) % addresses.size();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
-        throw new AssertionError("no leader within " + PATIENCE + " among " + addresses);
+        throw new AssertionError("no leader within " + TIMEOUT + " among " + addresses);
     }
 
     @Override

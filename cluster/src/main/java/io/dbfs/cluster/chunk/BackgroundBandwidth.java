@@ -17,7 +17,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
     public static final long DEFAULT = 64L << 20;
 
     /** Up to this load of the host, background work gets all of its bandwidth. */
-    private static final double LOAD_UNNOTICED = 0.5;
+    private static final double UNTHROTTLED_LOAD_MAX = 0.5;
     /** What is left of the bandwidth on a host that is never idle, so that the work ends at all. */
     private static final double SHARE_MIN = 0.1;
     /** Work that does not wait delays the rest by at most this much. */
@@ -106,7 +106,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
     public void setLoad(double load) {
         lock.lock();
         try {
-            share = Math.min(1, Math.max(SHARE_MIN, (1 - load) / (1 - LOAD_UNNOTICED)));
+            share = Math.min(1, Math.max(SHARE_MIN, (1 - load) / (1 - UNTHROTTLED_LOAD_MAX)));
         } finally {
             lock.unlock();
         }

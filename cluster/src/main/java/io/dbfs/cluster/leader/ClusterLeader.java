@@ -80,7 +80,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final ChunkAudits audits;
     private final Packer packer;
     private volatile boolean closed;
-    private final NodeLifecycle keeper;
+    private final NodeLifecycle lifecycle;
     private final Maintenance maintenance;
     private final SpreadUpdater spread;
     private final ReplicaChanges replicaChanges;
@@ -138,7 +138,7 @@ public final class ClusterLeader implements AutoCloseable {
         work = new NodeWork(copies, compactions, verify, backoff, nanoClock, settings.checkChunksEvery());
         ReturnedNodes returned = new ReturnedNodes();
         audits = new ChunkAudits(group, nodes, returned, work, chunkIds);
-        keeper = new NodeLifecycle(group, nodes, returned);
+        lifecycle = new NodeLifecycle(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
         spread = new SpreadUpdater(group, nodes, this::propose);
         replicaChanges = new ReplicaChanges(group, nodes, ids, audits::hasReported);
@@ -175,7 +175,7 @@ public final class ClusterLeader implements AutoCloseable {
         locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
         checksService = new ContentsChecksService(group, replies, nodes, work, settling, lostChunks);
         group.group().addListener(chunkIds::onLeadership);
-        group.group().addListener(this::takeOver);
+        group.group().addListener(this::prepareTerm);
         group.group().addListener(now -> background.execute(() -> onLeadership(now)));
     }
 
@@ -195,7 +195,7 @@ public final class ClusterLeader implements AutoCloseable {
     }
 
     /** Runs on the group's thread, so that nothing is committed in the new term before it. */
-    private void takeOver(Leadership now) {
+    private void prepareTerm(Leadership now) {
         if (now.leads() && now.term() > FIRST_TERM) {
             subscribers.succeed();
         }
@@ -215,7 +215,7 @@ public final class ClusterLeader implements AutoCloseable {
         spread.tick();
         replicaChanges.tick();
         maintenance.tick();
-        keeper.tick();
+        lifecycle.tick();
         audits.tick().ifPresent(this::propose);
         releaseDropped();
         sweeper.tick();
@@ -410,7 +410,7 @@ public final class ClusterLeader implements AutoCloseable {
         compactions.clear();
         verify.clear();
         backoff.clear();
-        keeper.begin();
+        lifecycle.begin();
         spread.begin();
         membersService.begin();
         locksService.begin();

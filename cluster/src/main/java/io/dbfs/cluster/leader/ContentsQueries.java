@@ -197,10 +197,10 @@ final class ContentsQueries {
             return last.getOffset() + Integer.toUnsignedLong(last.getLength());
         }
 
-        List<NodeAddress> nodes(NodeMonitor watch) {
+        List<NodeAddress> nodes(NodeMonitor monitor) {
             Set<Integer> ids = new TreeSet<>();
             chunks.values().forEach(chunk -> ids.addAll(chunk.getReplicasList()));
-            return watch.addresses(ids);
+            return monitor.addresses(ids);
         }
     }
 }

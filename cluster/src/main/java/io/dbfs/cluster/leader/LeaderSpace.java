@@ -22,7 +22,7 @@ final class LeaderSpace {
     private volatile boolean votersFull;
 
     /** Whether {@link #nodes} describes the current term. */
-    private volatile boolean isWatching;
+    private volatile boolean isMonitoring;
     /** Only used by {@link #tick}. A transfer can fail, so each attempt chooses another voter. */
     private int attempts;
 
@@ -41,7 +41,7 @@ final class LeaderSpace {
     /** Called about once a second while this node leads. */
     void tick() {
         votersFull = nodes.areVotersFull(members.get());
-        isWatching = true;
+        isMonitoring = true;
         List<String> successors = successors();
         if (!successors.isEmpty()) {
             LOG.info("the disk of this node is full, so it is transferring leadership");
@@ -52,7 +52,7 @@ final class LeaderSpace {
     /** Called while this node does not lead. */
     void clear() {
         votersFull = false;
-        isWatching = false;
+        isMonitoring = false;
     }
 
     /** Whether commands that grow the state are accepted. */
@@ -66,7 +66,7 @@ final class LeaderSpace {
             return false;
         }
         return !quorumAmong(
-                        isWatching
+                        isMonitoring
                                 ? Stream.concat(nodes.unreported().stream(), withRoom())
                                         .map(NodeRecord::getRaftAddress)
                                 : members.get().stream().map(Member::raftAddress))

@@ -77,7 +77,7 @@ public record LeaderSettings(
     }
 
     /** These settings with other failure detection timeouts. */
-    public LeaderSettings withSilence(Duration suspect, Duration dead) {
+    public LeaderSettings withFailureTimeouts(Duration suspect, Duration dead) {
         return new LeaderSettings(
                 replicas,
                 minReplicas,

@@ -68,8 +68,8 @@ public record NodeConfig(
     }
 
     /** The same with other failure detection timeouts. */
-    public NodeConfig withSilence(Duration suspect, Duration dead) {
-        return with(self, leading.withSilence(suspect, dead));
+    public NodeConfig withFailureTimeouts(Duration suspect, Duration dead) {
+        return with(self, leading.withFailureTimeouts(suspect, dead));
     }
 
     /** The same with another data directory. */

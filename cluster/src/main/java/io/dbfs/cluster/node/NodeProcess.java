@@ -127,7 +127,7 @@ final class NodeProcess implements AutoCloseable {
                 parts,
                 self,
                 node,
-                new LedCluster(group, leader, mirror),
+                new MetadataRoles(group, leader, mirror),
                 supernodes,
                 acceptance,
                 capabilityKeys,

@@ -65,7 +65,7 @@ final class Reporter {
     private final SystemIdentity system;
     private final ChunkStore store;
     private final StorageNode node;
-    private final LedCluster led;
+    private final MetadataRoles roles;
     private final LongSupplier nanoTime;
     private final SupernodeRequests supernodes;
     private final Acceptance acceptance;
@@ -87,7 +87,7 @@ final class Reporter {
             NodeParts parts,
             JoinRequest self,
             StorageNode node,
-            LedCluster led,
+            MetadataRoles roles,
             SupernodeRequests supernodes,
             Acceptance acceptance,
             CapabilityKeys capabilityKeys,
@@ -100,7 +100,7 @@ final class Reporter {
         this.system = parts.wire().security().system();
         this.store = parts.store();
         this.node = node;
-        this.led = led;
+        this.roles = roles;
         this.nanoTime = System::nanoTime;
         this.supernodes = supernodes;
         this.acceptance = acceptance;
@@ -208,10 +208,10 @@ final class Reporter {
             store.writeAs(
                     reply.getFeatureLevel() < FeatureLevel.LOCAL_DECISIONS ? ChunkFormat.BLOCKS : ChunkFormat.PAGES);
             if (reply.hasDuty()) {
-                led.leader().ifPresent(leader -> leader.follow(reply.getDuty(), askedNanos));
+                roles.leader().ifPresent(leader -> leader.follow(reply.getDuty(), askedNanos));
             }
             if (reply.getDeletedEpochsCount() > 0) {
-                led.leader().ifPresent(leader -> leader.forgetSnapshots(reply.getDeletedEpochsList()));
+                roles.leader().ifPresent(leader -> leader.forgetSnapshots(reply.getDeletedEpochsList()));
             }
             if (reply.getCapabilityKey() != capabilityKeys.newest()) {
                 capabilityKeys.replace(supernodes.capabilityKeys());
@@ -240,7 +240,7 @@ final class Reporter {
 
     /** Raises the cluster's feature level to that of the system. */
     private void follow(int systemLevel) {
-        ReplicatedGroup contents = led.group().map(ContentsGroup::group).orElse(null);
+        ReplicatedGroup contents = roles.group().map(ContentsGroup::group).orElse(null);
         if (contents != null
                 && contents.leadership().leads()
                 && contents.featureLevel() < Math.min(systemLevel, FeatureLevel.NEWEST)) {
@@ -280,7 +280,7 @@ final class Reporter {
                 .setStorage(storage())
                 .addAllNeighbors(neighbors.get())
                 .setActivity(traffic.next());
-        led.group().ifPresent(present -> addLeadership(present, report));
+        roles.group().ifPresent(present -> addLeadership(present, report));
         return report.build();
     }
 
@@ -320,11 +320,11 @@ final class Reporter {
                     .setServing(group.serving().isValid())
                     .setAwaitsCopies(group.serving().duty().getAwaitsCopies())
                     .setCopiesLate(
-                            led.leader().map(ClusterLeader::areCopiesLate).orElse(false));
+                            roles.leader().map(ClusterLeader::areCopiesLate).orElse(false));
             if (report.getDutyEpoch() != 0) {
                 report.setDuty(group.serving().duty());
             }
-            led.mirror().flatMap(MirrorWorker::lag).ifPresent(report::setLag);
+            roles.mirror().flatMap(MirrorWorker::lag).ifPresent(report::setLag);
         }
         boolean leaderless = leadership.leaderRaftAddress().isEmpty();
         if (leadership.leads() || (leaderless && health.state() == ReplicaHealth.State.RUNNING)) {
@@ -339,7 +339,7 @@ final class Reporter {
             // It has just joined and has no replicated state yet.
             return report;
         }
-        LostChunks.Count lost = led.leader().orElseThrow().lostChunks().countWithProgress(view);
+        LostChunks.Count lost = roles.leader().orElseThrow().lostChunks().countWithProgress(view);
         return report.setReplicas(record.getReplicas())
                 .addAllMembers(
                         view.nodes().stream().map(node -> member(node, members)).toList())

@@ -24,46 +24,46 @@ import org.junit.jupiter.api.Test;
 
 class NodeMonitorTest {
     private final AtomicLong nanos = new AtomicLong();
-    private final NodeMonitor watch =
+    private final NodeMonitor monitor =
             new NodeMonitor(nanos::get, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
 
     @BeforeEach
     void twoNodes() {
-        watch.begin(List.of(record(1), record(2)));
+        monitor.begin(List.of(record(1), record(2)));
     }
 
     @Test
     void aSilentNodeIsSuspectThenDeadAndHealthyAgainWhenHeard() {
-        assertEquals(Health.HEALTHY, watch.health(1));
+        assertEquals(Health.HEALTHY, monitor.health(1));
         at(3);
-        assertEquals(Health.SUSPECT, watch.health(1));
-        assertEquals(List.of(), watch.candidates());
+        assertEquals(Health.SUSPECT, monitor.health(1));
+        assertEquals(List.of(), monitor.candidates());
         at(30);
-        assertEquals(Health.DEAD, watch.health(1));
+        assertEquals(Health.DEAD, monitor.health(1));
         assertTrue(hear(1, 5));
-        assertEquals(Health.HEALTHY, watch.health(1));
-        assertEquals(5, watch.candidates().get(0).freeBytes());
+        assertEquals(Health.HEALTHY, monitor.health(1));
+        assertEquals(5, monitor.candidates().get(0).freeBytes());
     }
 
     @Test
     void votersAreFullIfThoseWithSpaceAreNoQuorum() {
-        watch.update(List.of(record(1), record(2), record(3), record(4)));
+        monitor.update(List.of(record(1), record(2), record(3), record(4)));
         List<Member> members = IntStream.rangeClosed(1, 4)
                 .mapToObj(id -> new Member(record(id).getRaftAddress(), id <= 3))
                 .toList();
         hear(3, 0);
         hear(4, 0);
-        assertFalse(watch.areVotersFull(members));
+        assertFalse(monitor.areVotersFull(members));
         hear(2, 0);
-        assertTrue(watch.areVotersFull(members));
+        assertTrue(monitor.areVotersFull(members));
         hear(2, 1);
-        assertFalse(watch.areVotersFull(members));
+        assertFalse(monitor.areVotersFull(members));
     }
 
     @Test
     void aNodeThatIsNotInTheTableIsNotHeard() {
         assertFalse(hear(9, 5));
-        assertEquals(Health.DEAD, watch.health(9));
+        assertEquals(Health.DEAD, monitor.health(9));
     }
 
     @Test
@@ -71,65 +71,65 @@ class NodeMonitorTest {
         at(4);
         hear(2, 0);
         assertEquals(
-                List.of(2, 1), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
+                List.of(2, 1), monitor.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
         at(33);
-        assertEquals(List.of(2), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
-        assertTrue(watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getDeadReplica());
-        assertFalse(watch.chunk(new ChunkId(1), 1, List.of(9, 2)).getDeadReplica(), "a removed node does not return");
+        assertEquals(List.of(2), monitor.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
+        assertTrue(monitor.chunk(new ChunkId(1), 1, List.of(1, 2)).getDeadReplica());
+        assertFalse(monitor.chunk(new ChunkId(1), 1, List.of(9, 2)).getDeadReplica(), "a removed node does not return");
         at(60);
         assertEquals(
-                List.of(1, 2), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
+                List.of(1, 2), monitor.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
     }
 
     @Test
     void whatIsOnItsWayToANodeCountsAsTaken() {
         hear(1, 100);
-        watch.expect(1, 60);
+        monitor.expect(1, 60);
         assertEquals(40, freeOf(1));
     }
 
     @Test
     void aLeavingNodeGetsNoNewChunks() {
-        watch.update(List.of(
+        monitor.update(List.of(
                 record(1), record(2).toBuilder().setState(NodeState.LEAVING).build()));
-        assertEquals(1, watch.candidates().size());
+        assertEquals(1, monitor.candidates().size());
     }
 
     @Test
     void aNodeThatStoppedInOrderGetsNothingNewAndIsWaitedForLonger() {
-        watch.update(List.of(record(1), stopped(2)));
-        assertEquals(Health.SUSPECT, watch.health(2));
-        assertEquals(1, watch.candidates().size());
+        monitor.update(List.of(record(1), stopped(2)));
+        assertEquals(Health.SUSPECT, monitor.health(2));
+        assertEquals(1, monitor.candidates().size());
         at(599);
-        assertEquals(Health.SUSPECT, watch.health(2));
-        assertEquals(RepairBrake.Silence.NONE, watch.silences().get(1).silence());
+        assertEquals(Health.SUSPECT, monitor.health(2));
+        assertEquals(RepairBrake.Silence.NONE, monitor.silences().get(1).silence());
         at(600);
-        assertEquals(Health.DEAD, watch.health(2));
-        assertEquals(RepairBrake.Silence.OVERDUE, watch.silences().get(1).silence());
+        assertEquals(Health.DEAD, monitor.health(2));
+        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(1).silence());
     }
 
     @Test
     void aNodeInMaintenanceIsWaitedForUntilThatEnds() {
-        watch.update(List.of(
+        monitor.update(List.of(
                 record(1), record(2).toBuilder().setMaintenanceUntilMillis(1).build()));
-        assertEquals(Health.HEALTHY, watch.health(2));
+        assertEquals(Health.HEALTHY, monitor.health(2));
         at(86_400);
-        assertEquals(Health.SUSPECT, watch.health(2));
-        assertEquals(RepairBrake.Silence.NONE, watch.silences().get(1).silence());
-        assertEquals(RepairBrake.Silence.OVERDUE, watch.silences().get(0).silence());
-        watch.update(List.of(record(1), record(2)));
-        assertEquals(Health.DEAD, watch.health(2));
-        assertEquals(RepairBrake.Silence.OVERDUE, watch.silences().get(1).silence());
+        assertEquals(Health.SUSPECT, monitor.health(2));
+        assertEquals(RepairBrake.Silence.NONE, monitor.silences().get(1).silence());
+        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(0).silence());
+        monitor.update(List.of(record(1), record(2)));
+        assertEquals(Health.DEAD, monitor.health(2));
+        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(1).silence());
     }
 
     @Test
     void maintenanceEndsByItselfWhenItsTimeIsOver() {
         AtomicLong millis = new AtomicLong(1_000_000);
         List<ContentsCommand> proposed = new ArrayList<>();
-        Maintenance maintenance = new Maintenance(watch, () -> Instant.ofEpochMilli(millis.get()), proposed::add);
+        Maintenance maintenance = new Maintenance(monitor, () -> Instant.ofEpochMilli(millis.get()), proposed::add);
         long until = maintenance.command(2, 5000).getSetMaintenance().getUntilMillis();
         NodeRecord node = record(2).toBuilder().setMaintenanceUntilMillis(until).build();
-        watch.update(List.of(record(1), node));
+        monitor.update(List.of(record(1), node));
         assertEquals(5000, maintenance.leftMillis(node));
         maintenance.tick();
         assertEquals(List.of(), proposed);
@@ -141,36 +141,36 @@ class NodeMonitorTest {
 
     @Test
     void aNodeThatJoinsAfterAStopIsNotDeadForTheTimeItWasAway() {
-        watch.update(List.of(record(1), stopped(2)));
+        monitor.update(List.of(record(1), stopped(2)));
         at(100);
-        watch.update(List.of(record(1), record(2)));
-        assertEquals(Health.HEALTHY, watch.health(2));
+        monitor.update(List.of(record(1), record(2)));
+        assertEquals(Health.HEALTHY, monitor.health(2));
     }
 
     @Test
     void aNodeThatHasNotReportedYetGetsNoVote() {
-        assertEquals(VoterPolicy.Standing.SILENT, watch.peers().get(0).standing());
+        assertEquals(VoterPolicy.Standing.SILENT, monitor.peers().get(0).standing());
         hear(1, 5);
-        assertEquals(VoterPolicy.Standing.LIVE, watch.peers().get(0).standing());
+        assertEquals(VoterPolicy.Standing.LIVE, monitor.peers().get(0).standing());
         at(30);
-        assertEquals(VoterPolicy.Standing.DEAD, watch.peers().get(0).standing());
+        assertEquals(VoterPolicy.Standing.DEAD, monitor.peers().get(0).standing());
     }
 
     @Test
     void aNodeWithMuchLessRoomThanTheOthersIsShortOfSpace() {
         hear(1, 100);
         hear(2, 1000);
-        assertEquals(List.of(1), watch.shortOfSpace());
+        assertEquals(List.of(1), monitor.shortOfSpace());
         hear(1, 900);
-        assertEquals(List.of(), watch.shortOfSpace());
+        assertEquals(List.of(), monitor.shortOfSpace());
     }
 
     @Test
     void theHostIsTheOneReportedOrThatOfTheAddress() {
-        watch.update(List.of(record(1), record(2).toBuilder().setHost("Rack").build()));
+        monitor.update(List.of(record(1), record(2).toBuilder().setHost("Rack").build()));
         assertEquals(
                 List.of("host-1", "rack"),
-                watch.candidates().stream().map(node -> node.domain().host()).toList());
+                monitor.candidates().stream().map(node -> node.domain().host()).toList());
     }
 
     private static NodeRecord stopped(int id) {
@@ -182,14 +182,14 @@ class NodeMonitorTest {
     }
 
     private boolean hear(int node, long freeBytes) {
-        return watch.onHeartbeat(HeartbeatRequest.newBuilder()
+        return monitor.onHeartbeat(HeartbeatRequest.newBuilder()
                 .setNodeId(node)
                 .setUsableFreeBytes(freeBytes)
                 .build());
     }
 
     private long freeOf(int id) {
-        return watch.candidates().stream()
+        return monitor.candidates().stream()
                 .filter(node -> node.nodeId() == id)
                 .findFirst()
                 .orElseThrow()

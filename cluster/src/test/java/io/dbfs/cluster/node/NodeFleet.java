@@ -300,7 +300,7 @@ final class NodeFleet implements AutoCloseable {
     private NodeConfig config(String name, ServerAddress address) {
         return NodeConfig.of("test", name, address, List.of(supernode.address()), founders, directory.resolve(name))
                 .withDomain(new FailureDomain(name.substring(2), name.substring(0, 1)))
-                .withSilence(SUSPECT, DEAD);
+                .withFailureTimeouts(SUSPECT, DEAD);
     }
 
     @Override

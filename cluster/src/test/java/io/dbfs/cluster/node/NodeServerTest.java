@@ -128,7 +128,7 @@ class NodeServerTest {
 
     private NodeConfig config(String name, ServerAddress address) {
         return NodeConfig.of("test", name, address, List.of(supernode.address()), members, directory.resolve(name))
-                .withSilence(Duration.ofSeconds(2), Duration.ofSeconds(4));
+                .withFailureTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(4));
     }
 
     private void start(int number) throws IOException {

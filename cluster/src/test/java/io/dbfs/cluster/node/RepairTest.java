@@ -39,7 +39,7 @@ class RepairTest {
     void startTwoNodesWithOneFile() throws Exception {
         new Random(1).nextBytes(bytes);
         LeaderSettings settings =
-                LeaderSettings.of(2, 2, 1 << 20).withSilence(Duration.ofMillis(1500), Duration.ofSeconds(3));
+                LeaderSettings.of(2, 2, 1 << 20).withFailureTimeouts(Duration.ofMillis(1500), Duration.ofSeconds(3));
         cluster = MemoryCluster.start("test", NODES, List.of(), settings);
         leader = cluster.leaderAddress();
         client.write(leader, INODE, bytes);

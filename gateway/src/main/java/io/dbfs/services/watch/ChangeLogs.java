@@ -28,11 +28,11 @@ public final class ChangeLogs implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** An estimate for one rename or removal in a {@link LaterNameChanges}. */
-    private static final int HISTORY_ENTRY_BYTES = 400;
+    private static final int LATER_CHANGE_BYTES = 400;
 
     /** The histories of all watches together use at most a quarter of the heap. */
     private final Semaphore historyCapacity = new Semaphore(
-            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / HISTORY_ENTRY_BYTES));
+            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / LATER_CHANGE_BYTES));
 
     private final WatchCaches caches = WatchCaches.forHeap(Runtime.getRuntime().maxMemory());
     private final NamespaceLog namespace;

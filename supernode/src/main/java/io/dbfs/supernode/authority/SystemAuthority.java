@@ -37,7 +37,7 @@ import java.util.function.Function;
  */
 public final class SystemAuthority {
     /** Earlier authorities are trusted for longer than their certificates last, by this. */
-    private static final Duration CLOCKS_DIFFER = Duration.ofDays(1);
+    private static final Duration CLOCK_SKEW_MARGIN = Duration.ofDays(1);
 
     private final SupernodeState state;
     private final AuthorityKeys keys;
@@ -202,7 +202,7 @@ public final class SystemAuthority {
                 .setSystem(before.getSystem())
                 .setAuthority(authority)
                 .setAllowsPlain(allowsPlain)
-                .setPredecessorsUntil(expiry() + CLOCKS_DIFFER.toSeconds())
+                .setPredecessorsUntil(expiry() + CLOCK_SKEW_MARGIN.toSeconds())
                 .addAllIssued(issued.stream().map(SystemAuthority::record).toList());
         if (before.getAuthoritiesCount() > 0) {
             command.setPredecessor(before.getAuthorities(0).getKeyHash());

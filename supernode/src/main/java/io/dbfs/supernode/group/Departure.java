@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     /** Longer than most elections. */
-    private static final long SILENT_MILLIS = 3_000;
+    private static final long LEADERLESS_MILLIS = 3_000;
     /** Clients that know this process alone are sent to the present leader. */
-    private static final int TICKS_BETWEEN = 5;
+    private static final int POLL_INTERVAL_TICKS = 5;
 
     private final Supplier<String> self;
     private final Supplier<List<String>> others;
@@ -63,8 +63,8 @@ public final class Departure {
                             .toList());
             removed.complete(null);
         }
-        boolean silent = removed.isDone() || leaderlessMillis.orElse(SILENT_MILLIS) >= SILENT_MILLIS;
-        if (silent && asked.isDone() && ticks++ % TICKS_BETWEEN == 0) {
+        boolean silent = removed.isDone() || leaderlessMillis.orElse(LEADERLESS_MILLIS) >= LEADERLESS_MILLIS;
+        if (silent && asked.isDone() && ticks++ % POLL_INTERVAL_TICKS == 0) {
             Set<String> addresses = new LinkedHashSet<>(others.get());
             synchronized (heardOf) {
                 addresses.addAll(heardOf);
@@ -72,7 +72,7 @@ public final class Departure {
             asked = CompletableFuture.allOf(addresses.stream()
                     .map(address -> query.status(address).handle((status, failure) -> {
                         if (failure == null) {
-                            heard(status);
+                            onStatus(status);
                         }
                         return null;
                     }))
@@ -81,7 +81,7 @@ public final class Departure {
     }
 
     /** Only a leader knows for sure. */
-    private void heard(GetStatusReply status) {
+    private void onStatus(GetStatusReply status) {
         List<SupernodeStatus> members = status.getSupernodesList();
         synchronized (heardOf) {
             members.forEach(member -> heardOf.add(member.getAddress()));

@@ -35,7 +35,7 @@ public final class HealthMonitor {
 
     private record Key(HealthCode code, String subject) {}
 
-    /** @param system takes a snapshot; empty while this process does not lead, or does not know the system yet */
+    /** @param system collects the inputs; empty while this process does not lead, or does not know the system yet */
     public HealthMonitor(Supplier<Optional<HealthInputs>> system) {
         this(system, HealthRules.ALL);
     }
@@ -70,27 +70,27 @@ public final class HealthMonitor {
             findings = List.of();
             return;
         }
-        HealthInputs snapshot = now.get();
+        HealthInputs inputs = now.get();
         Map<Key, Instant> before = since;
         Map<Key, Instant> present = new HashMap<>();
         List<HealthFinding> reported = new ArrayList<>();
         for (HealthRule rule : rules) {
-            rule.check(snapshot, finding -> {
+            rule.check(inputs, finding -> {
                 Key key = new Key(finding.code(), finding.subject());
-                Instant began = before.getOrDefault(key, snapshot.now());
+                Instant began = before.getOrDefault(key, inputs.now());
                 present.put(key, began);
-                if (!began.plus(finding.code().patience()).isAfter(snapshot.now())) {
-                    reported.add(describe(finding, began, snapshot));
+                if (!began.plus(finding.code().patience()).isAfter(inputs.now())) {
+                    reported.add(describe(finding, began, inputs));
                 }
             });
         }
         since = present;
         reported.sort(WORST_FIRST);
         findings = List.copyOf(reported);
-        events.add(snapshot.now(), snapshot.status(), findings);
+        events.add(inputs.now(), inputs.status(), findings);
     }
 
-    private static HealthFinding describe(Finding finding, Instant began, HealthInputs snapshot) {
+    private static HealthFinding describe(Finding finding, Instant began, HealthInputs inputs) {
         HealthCode code = finding.code();
         return HealthFinding.newBuilder()
                 .setCode(code.name())
@@ -99,14 +99,14 @@ public final class HealthMonitor {
                 .setDetail(finding.detail())
                 .setRemedy(code.remedyFor(finding.subject()))
                 .setSinceMillis(began.toEpochMilli())
-                .setMutedUntilMillis(mutedUntil(finding, snapshot))
+                .setMutedUntilMillis(mutedUntil(finding, inputs))
                 .build();
     }
 
     /** 0: it is not muted. */
-    private static long mutedUntil(Finding finding, HealthInputs snapshot) {
-        long now = snapshot.now().toEpochMilli();
-        return snapshot.mutes().stream()
+    private static long mutedUntil(Finding finding, HealthInputs inputs) {
+        long now = inputs.now().toEpochMilli();
+        return inputs.mutes().stream()
                 .filter(mute -> mute.getUntilMillis() > now && covers(mute, finding))
                 .mapToLong(FindingMute::getUntilMillis)
                 .max()

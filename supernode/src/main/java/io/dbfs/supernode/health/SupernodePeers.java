@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** What the other processes of the supernode say of themselves: the leader asks them again and again. Thread-safe. */
 public final class SupernodePeers {
     /** Of {@link #tick}. */
-    private static final int TICKS_BETWEEN = 5;
+    private static final int POLL_INTERVAL_TICKS = 5;
 
     private static final SupernodeStatus SILENT = SupernodeStatus.newBuilder()
             .setReplica(ReplicaStatus.newBuilder().setState(ReplicaState.REPLICA_UNREACHABLE))
@@ -39,7 +39,7 @@ public final class SupernodePeers {
         if (!leads) {
             answers.clear();
             ticks = 0;
-        } else if (ticks++ % TICKS_BETWEEN == 0) {
+        } else if (ticks++ % POLL_INTERVAL_TICKS == 0) {
             List<String> asked = others.get();
             answers.keySet().retainAll(asked);
             asked.forEach(this::ask);

@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 /** What mounts and storage nodes are busy with, by their last reports. Thread-safe. */
 public final class SystemActivity {
     /** What a process has reported longer ago says nothing about now. */
-    private static final Duration SILENT_MAX = Duration.ofSeconds(10);
+    private static final Duration REPORT_AGE_MAX = Duration.ofSeconds(10);
 
     private static final int ROWS_MAX = 1000;
 
@@ -104,7 +104,7 @@ public final class SystemActivity {
         GetStatusReply described = status.describe(names);
         for (ClusterStatus cluster : described.getClustersList()) {
             cluster.getNodesList().stream()
-                    .filter(node -> node.getSilentMillis() <= SILENT_MAX.toMillis())
+                    .filter(node -> node.getSilentMillis() <= REPORT_AGE_MAX.toMillis())
                     .forEach(node -> totals.add(node.getName(), node.getActivity()));
         }
         return totals.busiest(ROWS_MAX, node -> node);
@@ -119,6 +119,6 @@ public final class SystemActivity {
     }
 
     private boolean isFresh(SessionId session) {
-        return leases.silentMillis(session) <= SILENT_MAX.toMillis();
+        return leases.silentMillis(session) <= REPORT_AGE_MAX.toMillis();
     }
 }

@@ -42,7 +42,7 @@ public final class Usage implements AutoCloseable {
     /** How long one request waits for the index. The client then asks again. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private final IndexRunner<UsageIndex> keeper;
+    private final IndexRunner<UsageIndex> runner;
     private final Freshness freshness;
     private final ThreadPoolExecutor waiting = new ThreadPoolExecutor(
             WAITING_THREADS,
@@ -81,14 +81,14 @@ public final class Usage implements AutoCloseable {
                 channels);
     }
 
-    private Usage(IndexRunner<UsageIndex> keeper, Channels channels) {
-        this.keeper = keeper;
-        this.freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());
+    private Usage(IndexRunner<UsageIndex> runner, Channels channels) {
+        this.runner = runner;
+        this.freshness = new Freshness(runner.groups(), channels, runner.time().monotonic());
         waiting.allowCoreThreadTimeOut(true);
     }
 
     private Optional<IndexRunner.Opened<UsageIndex>> complete() {
-        return keeper.opened().filter(index -> index.feed().isComplete());
+        return runner.opened().filter(index -> index.feed().isComplete());
     }
 
     /** Whether files may still be charged with their sizes from before a failover. */
@@ -133,7 +133,7 @@ public final class Usage implements AutoCloseable {
         if (opened.isEmpty()) {
             return CompletableFuture.completedFuture(withoutIndex);
         }
-        long deadlineNanos = keeper.time().monotonicNanos() + FRESH_NANOS;
+        long deadlineNanos = runner.time().monotonicNanos() + FRESH_NANOS;
         try {
             return CompletableFuture.supplyAsync(
                     () -> run(wait, opened.get(), deadlineNanos).orElse(withoutIndex), waiting);
@@ -169,15 +169,15 @@ public final class Usage implements AutoCloseable {
     @Override
     public void close() {
         waiting.shutdownNow();
-        keeper.close();
+        runner.close();
     }
 
     /** Starts counting. */
     public void start() {
-        keeper.start();
+        runner.start();
     }
 
     public void describe(Metrics metrics) {
-        keeper.describe(metrics);
+        runner.describe(metrics);
     }
 }

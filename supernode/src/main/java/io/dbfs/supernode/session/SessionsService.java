@@ -36,7 +36,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
 
     private final SupernodeState state;
     private final SessionLeases leases;
-    private final SessionReaper keeper;
+    private final SessionReaper reaper;
     private final OrphanHolders orphans;
     private final SessionOwners owners;
     private final MountProfiles profiles;
@@ -44,13 +44,13 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     public SessionsService(
             SupernodeState state,
             SessionLeases leases,
-            SessionReaper keeper,
+            SessionReaper reaper,
             OrphanHolders orphans,
             SessionOwners owners,
             MountProfiles profiles) {
         this.state = state;
         this.leases = leases;
-        this.keeper = keeper;
+        this.reaper = reaper;
         this.orphans = orphans;
         this.owners = owners;
         this.profiles = profiles;
@@ -143,7 +143,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 .send(
                         () -> "close session " + session,
                         owners.require(session.value())
-                                .thenCompose(own -> keeper.end(session))
+                                .thenCompose(own -> reaper.end(session))
                                 .thenApply(ended -> CloseSessionReply.getDefaultInstance()),
                         CloseSessionReply.getDefaultInstance(),
                         client);

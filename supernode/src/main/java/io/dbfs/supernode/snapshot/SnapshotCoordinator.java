@@ -59,7 +59,7 @@ public final class SnapshotCoordinator implements AutoCloseable {
     /** Requests that wait or run, so that a client's retry joins its first attempt. */
     private final ConcurrentMap<Snapshot, CompletableFuture<CreateSnapshotReply>> requests = new ConcurrentHashMap<>();
 
-    /** Used by the keeper's thread only. */
+    /** Used by the coordinator's thread only. */
     private long retryNanos;
 
     /** @param diskLow whether this process is running out of disk space */

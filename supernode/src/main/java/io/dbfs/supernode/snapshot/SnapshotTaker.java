@@ -50,7 +50,7 @@ final class SnapshotTaker {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
     /** Long enough for an election. */
-    private static final Duration PATIENCE = Duration.ofSeconds(6);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(6);
 
     private static final long RETRY_PAUSE_MILLIS = 250;
 
@@ -99,7 +99,7 @@ final class SnapshotTaker {
 
     private CreateSnapshotReply takeWithRetries(Snapshot wanted, List<Snapshot> existing, long keepSeconds) {
         List<String> unflushed = null;
-        long deadline = time.monotonicNanos() + PATIENCE.toNanos();
+        long deadline = time.monotonicNanos() + RETRY_TIMEOUT.toNanos();
         int holdMillis = HOLD_MILLIS_FIRST;
         while (true) {
             try {
@@ -109,7 +109,7 @@ final class SnapshotTaker {
                 // This follows the check, so that mounts keep their leases while a cluster is down.
                 if (unflushed == null) {
                     unflushed = describe(await(state.suspendLeases()));
-                    deadline = time.monotonicNanos() + PATIENCE.toNanos();
+                    deadline = time.monotonicNanos() + RETRY_TIMEOUT.toNanos();
                 }
                 Snapshot pending = await(state.changeSnapshots(SnapshotCommand.newBuilder()
                         .setBegin(SnapshotCommand.Begin.newBuilder()

@@ -42,11 +42,11 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     private static final int TEMPORARY_MAX = 200;
 
     private final SupernodeState state;
-    private final SnapshotCoordinator keeper;
+    private final SnapshotCoordinator coordinator;
 
-    public SnapshotsService(SupernodeState state, SnapshotCoordinator keeper) {
+    public SnapshotsService(SupernodeState state, SnapshotCoordinator coordinator) {
         this.state = state;
-        this.keeper = keeper;
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
             }
             long keepSeconds = request.getBackupKeepSeconds();
             requireAtMost(keepSeconds, BACKUP_SECONDS_MAX);
-            return keeper.take(
+            return coordinator.take(
                     Snapshot.newBuilder()
                             .setName(request.getName())
                             .setKind(keepSeconds == 0 ? SnapshotKind.SNAPSHOT_MANUAL : SnapshotKind.SNAPSHOT_BACKUP)
@@ -89,7 +89,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
         if (existing >= TEMPORARY_MAX) {
             throw new FsException(Errno.EBUSY, "there are " + existing + " temporary snapshots; try again later");
         }
-        return keeper.take(
+        return coordinator.take(
                 Snapshot.newBuilder()
                         .setKind(SnapshotKind.SNAPSHOT_TEMPORARY)
                         .setRequestId(request.getRequestId())

@@ -24,7 +24,7 @@ class SessionReaperTest {
             new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
     private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private final SessionLeases leases = new SessionLeases(LEASE, () -> nanos);
-    private final SessionReaper keeper = new SessionReaper(state, leases);
+    private final SessionReaper reaper = new SessionReaper(state, leases);
 
     @AfterEach
     void close() {
@@ -36,10 +36,10 @@ class SessionReaperTest {
         SessionId session = open();
         leases.renew(session);
         pass(LEASE);
-        keeper.tick();
+        reaper.tick();
         assertEquals(Set.of(session), sessions());
         pass(Duration.ofNanos(1));
-        keeper.tick();
+        reaper.tick();
         assertEquals(Set.of(), sessions());
     }
 
@@ -49,7 +49,7 @@ class SessionReaperTest {
         for (int i = 0; i < 10; i++) {
             leases.renew(session);
             pass(LEASE);
-            keeper.tick();
+            reaper.tick();
         }
         assertEquals(Set.of(session), sessions());
     }
@@ -58,12 +58,12 @@ class SessionReaperTest {
     void aLeaderThatSeesASessionForTheFirstTimeGivesItItsWholeLease() {
         SessionId session = open();
         pass(Duration.ofDays(1));
-        keeper.tick();
+        reaper.tick();
         pass(LEASE);
-        keeper.tick();
+        reaper.tick();
         assertEquals(Set.of(session), sessions());
         pass(Duration.ofNanos(1));
-        keeper.tick();
+        reaper.tick();
         assertEquals(Set.of(), sessions());
     }
 

@@ -72,9 +72,9 @@ final class ChunkRecovery implements AutoCloseable {
     }
 
     /** Starts to recover all folders, and waits a short time for that, which is enough for a small store. */
-    void start(Duration patience) throws IOException {
+    void start(Duration timeout) throws IOException {
         try {
-            CompletableFuture.runAsync(this::recoverAll, threads).get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture.runAsync(this::recoverAll, threads).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException large) {
             LOG.info("{} chunk folders are still being checked in the background", pending.size());
         } catch (ExecutionException e) {

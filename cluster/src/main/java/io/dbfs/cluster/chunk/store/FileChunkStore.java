@@ -30,7 +30,7 @@ public final class FileChunkStore implements ChunkStore {
     /** Below this, copying is cheaper than a sendfile(2) call of its own, which wakes the receiver twice. */
     private static final int RANGE_BYTES_MIN = 256 << 10;
 
-    private static final Duration RECOVERY_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration RECOVERY_WAIT = Duration.ofSeconds(2);
 
     private final ChunkStoreOptions options;
     private final ChunkFiles files;
@@ -71,7 +71,7 @@ public final class FileChunkStore implements ChunkStore {
     public static FileChunkStore open(ChunkStoreOptions options) throws IOException {
         FileChunkStore store = new FileChunkStore(options);
         try {
-            store.recovery.start(RECOVERY_PATIENCE);
+            store.recovery.start(RECOVERY_WAIT);
             return store;
         } catch (IOException | RuntimeException e) {
             store.close();

@@ -96,7 +96,7 @@ public final class LeaseRecalls {
         disconnectedNanos.put(session, now);
     }
 
-    private Duration patience(Holder holder, long session, long nowNanos) {
+    private Duration revokeTimeout(Holder holder, long session, long nowNanos) {
         Long closed = disconnectedNanos.get(session);
         boolean restarting = holder.restartable && closed != null && nowNanos - closed <= LeaseTimes.RESTART.toNanos();
         return restarting ? LeaseTimes.RESTART : LeaseTimes.REVOKE;
@@ -237,7 +237,7 @@ public final class LeaseRecalls {
             open.add(journal.getId());
             Holder holder = holder(journal.getId());
             holder.revoked |= now - holder.renewedNanos
-                            > patience(holder, journal.getSession(), now).toNanos()
+                            > revokeTimeout(holder, journal.getSession(), now).toNanos()
                     && (!holder.recalled.isEmpty()
                             || names.session(new SessionId(journal.getSession()))
                                     .isEmpty());

@@ -92,9 +92,9 @@ final class ModelMount {
         call(RETRY_MILLIS, request, answer);
     }
 
-    private <A> void call(long patienceMillis, Consumer<Consumer<A>> request, Consumer<A> answer) {
+    private <A> void call(long timeoutMillis, Consumer<Consumer<A>> request, Consumer<A> answer) {
         boolean[] answered = {false};
-        attempt(patienceMillis, request, () -> answered[0], (A reply) -> {
+        attempt(timeoutMillis, request, () -> answered[0], (A reply) -> {
             if (!answered[0] && !dead) {
                 answered[0] = true;
                 answer.accept(reply);
@@ -103,12 +103,12 @@ final class ModelMount {
     }
 
     private <A> void attempt(
-            long patienceMillis, Consumer<Consumer<A>> request, BooleanSupplier answered, Consumer<A> answer) {
+            long timeoutMillis, Consumer<Consumer<A>> request, BooleanSupplier answered, Consumer<A> answer) {
         if (!answered.getAsBoolean()) {
             simulation.send(host, () -> request.accept(reply -> simulation.send(host, () -> answer.accept(reply))));
             after(
-                    patienceMillis,
-                    () -> attempt(Math.min(4 * patienceMillis, RETRY_MILLIS_MAX), request, answered, answer));
+                    timeoutMillis,
+                    () -> attempt(Math.min(4 * timeoutMillis, RETRY_MILLIS_MAX), request, answered, answer));
         }
     }
 

@@ -6,4 +6,4 @@ import io.dbfs.cluster.mirror.MirrorWorker;
 import java.util.Optional;
 
 /** What a node has of its cluster's metadata and leadership; all absent from one that only stores chunks. */
-record LedCluster(Optional<ContentsGroup> group, Optional<ClusterLeader> leader, Optional<MirrorWorker> mirror) {}
+record MetadataRoles(Optional<ContentsGroup> group, Optional<ClusterLeader> leader, Optional<MirrorWorker> mirror) {}
