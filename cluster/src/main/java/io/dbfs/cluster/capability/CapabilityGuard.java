@@ -17,14 +17,14 @@ import java.io.ByteArrayInputStream;
 import java.util.Optional;
 
 /**
- * Checks the calls of those who are limited to an export, method by method: what has no rule is refused. Services see only what they
- * may do. Thread-safe.
+ * Checks each call from a caller that is limited to an export. Methods without a rule are refused, so services only see
+ * permitted requests. Thread-safe.
  */
 public final class CapabilityGuard implements ServerInterceptor {
     private final LimitedCallers callers;
     private final CallRules rules = new CallRules();
 
-    /** @param references of the cluster's files */
+    /** @param references finds the chunks of the cluster's files */
     public CapabilityGuard(LimitedCallers callers, ChunkReferences references) {
         this.callers = callers;
         new ContentsRules(references).addTo(rules);
@@ -34,7 +34,7 @@ public final class CapabilityGuard implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        // Absent for nearly everybody.
+        // Most calls have no identity.
         PeerIdentity identity = Callers.IDENTITY.get();
         Optional<LimitedCaller> caller = identity == null ? Optional.empty() : callers.of(identity);
         if (caller.isEmpty()) {

@@ -28,10 +28,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rules of files' contents and chunks. Requests reach the service, and so the log, without capabilities.
+ * Rules for file contents and chunks. Capabilities are removed before a request reaches the service and the log.
  *
- * <p>Ids of chunks can be guessed. So a file gets only chunks that were placed for the caller, or that it has already: otherwise
- * somebody could commit another file's chunk to one of its own, and read it there.
+ * <p>Chunk IDs can be guessed, so a file only accepts chunks that were allocated to the caller or that it already has.
+ * Otherwise a caller could commit another file's chunk to its own file and read it there.
  */
 final class ContentsRules {
     private final ChunkReferences references;
@@ -129,8 +129,8 @@ final class ContentsRules {
     }
 
     /**
-     * Passes over files that the caller may not read, as over those that are gone. Reading a file changes its atime, even where nothing
-     * else may be changed.
+     * Skips unreadable files as if they were deleted. Reading a file updates its atime even if no other change is
+     * allowed.
      */
     private static TouchOperation readable(ContentsOperation request, LimitedCaller caller) {
         List<TouchOperation.Access> accesses = request.getTouch().getAccessesList();

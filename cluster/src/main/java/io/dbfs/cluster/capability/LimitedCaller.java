@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** A caller that is limited to an export: checks its capabilities, and signs new ones for chunks. Thread-safe. */
 public final class LimitedCaller {
-    /** The supernode counts sessions from 1, and never gets here. */
+    /** The supernode numbers sessions from 1 and never reaches this bit. */
     private static final long OWN_SESSION = 1L << 63;
 
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ public final class LimitedCaller {
         return cluster.get();
     }
 
-    /** Returns if this node can sign and check capabilities, as it can soon after its start; otherwise EAGAIN. */
+    /** Fails with EAGAIN until this node can sign and check capabilities, which is shortly after it starts. */
     void requireReady() {
         keys.requireAny();
         String unused = cluster.get();
@@ -65,7 +65,7 @@ public final class LimitedCaller {
         require(CapabilitySubject.chunk(cluster.get(), new ChunkId(chunk)), capability, right);
     }
 
-    /** Returns if the caller may have places for new chunks; otherwise EACCES. */
+    /** Fails with EACCES unless the caller may allocate new chunks. */
     void requireNewChunks(ByteString capability) {
         require(CapabilitySubject.newChunks(), capability, Right.WRITE);
     }
@@ -84,8 +84,8 @@ public final class LimitedCaller {
     }
 
     /**
-     * A session of this caller as the cluster knows it. Sessions are numbers that everybody can guess, and locks and the outcomes of
-     * operations belong to them: the caller must not pass for another mount. 0, no session, stays 0.
+     * Maps a caller's session ID to the one that the cluster uses. Session IDs can be guessed, and they own locks and
+     * operation outcomes, so the caller must not impersonate another mount. The ID 0 (no session) is unchanged.
      */
     long session(long claimed) {
         if (claimed == 0) {

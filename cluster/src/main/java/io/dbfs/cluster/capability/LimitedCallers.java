@@ -29,7 +29,10 @@ public final class LimitedCallers {
         return caller.isLimited() ? Optional.of(new LimitedCaller(keys, this::cluster, caller)) : Optional.empty();
     }
 
-    /** Fails with ESTALE if a chunk was placed by this cluster, and the node belongs to another; empty: not known. */
+    /**
+     * Fails with ESTALE unless this node belongs to the cluster that placed a chunk. An empty {@code placedBy} is not
+     * checked.
+     */
     public void requireCluster(String placedBy) {
         if (!placedBy.isEmpty() && !placedBy.equals(cluster.get())) {
             throw new FsException(

@@ -12,7 +12,7 @@ import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
 
-/** Rules of what belongs to a mount's session: locks, and the stream of invalidations. Who may read a file may lock it. */
+/** Rules for a session's locks and invalidation stream. A caller that may read a file may also lock it. */
 final class LockRules {
     private LockRules() {}
 
@@ -25,7 +25,7 @@ final class LockRules {
 
         rules.add(LocksGrpc.getSettledMethod(), LockRules::settled);
 
-        // It reports files that the session has asked for with a capability.
+        // The stream only reports files that the session has requested with a capability.
         rules.add(
                 ChangesGrpc.getWatchMethod(),
                 (request, caller) -> request.toBuilder()

@@ -1,4 +1,7 @@
-/** What a cluster allows callers that are limited to an export. Others pass without a check. */
+/**
+ * This package checks the capabilities of callers that are limited to an export. Other callers are not checked. Start
+ * with {@link CapabilityGuard}.
+ */
 @NullMarked
 package io.dbfs.cluster.capability;
 

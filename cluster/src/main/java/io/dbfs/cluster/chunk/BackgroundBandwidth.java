@@ -9,8 +9,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the bytes that a node reads and copies in the background, in all such work together, and less while its host is busy. Work
- * that must not wait, such as the repair of lost replicas, is charged all the same, so that the rest waits for it. Thread-safe.
+ * Limits the total bandwidth of a node's background work, and lowers the limit while the host is busy. Urgent work,
+ * such as repair, does not wait but is still charged, which delays other work. Thread-safe.
  */
 public final class BackgroundBandwidth implements AutoCloseable {
     /** The default limit, in bytes per second. */
@@ -18,7 +18,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
 
     /** Up to this load of the host, background work gets all of its bandwidth. */
     private static final double UNTHROTTLED_LOAD_MAX = 0.5;
-    /** What is left of the bandwidth on a host that is never idle, so that the work ends at all. */
+    /** The minimum share of the bandwidth, so that work also finishes on a host that is always busy. */
     private static final double SHARE_MIN = 0.1;
     /** Work that does not wait delays the rest by at most this much. */
     private static final long DEBT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -27,7 +27,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition closing = lock.newCondition();
-    /** When the bytes so far have taken their time at the permitted rate. */
+    /** The time at which the bytes charged so far are paid off at the permitted rate. */
     private long paidNanos;
 
     private double share = 1;
@@ -98,10 +98,10 @@ public final class BackgroundBandwidth implements AutoCloseable {
     }
 
     /**
-     * Sets how busy the host is, by programs and by this work. Nothing is withheld up to half of its capacity; a tenth of the
-     * bandwidth always remains.
+     * Sets the host's total load, including background work. The full bandwidth is available up to 50 % load, and at
+     * least 10 % always remains.
      *
-     * @param load 0 (idle) to 1
+     * @param load from 0 (idle) to 1
      */
     public void setLoad(double load) {
         lock.lock();
@@ -122,7 +122,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
         }
     }
 
-    /** Ends all waiting. */
+    /** Cancels all waits. */
     @Override
     public void close() {
         lock.lock();

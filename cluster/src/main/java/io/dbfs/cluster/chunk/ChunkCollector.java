@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed write is reported by the next call.
  */
 final class ChunkCollector implements AutoCloseable {
-    /** Size of one disk write. With requests a quarter as long, writing takes half as long again. */
+    /** The size of one disk write. With a quarter of this size, writing takes 50 % longer. */
     static final int PIECE_BYTES = 1 << 20;
 
     private final WritableChunk chunk;
@@ -121,7 +121,7 @@ final class ChunkCollector implements AutoCloseable {
     }
 
     private @Nullable ByteBuffer giveBack(@Nullable ByteBuffer buffer) {
-        // A shorter one is not the pool's.
+        // A shorter buffer does not belong to the pool.
         if (buffer != null && buffer.capacity() == PIECE_BYTES) {
             pieces.release(buffer);
         }

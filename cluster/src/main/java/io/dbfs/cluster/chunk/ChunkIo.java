@@ -64,7 +64,7 @@ public final class ChunkIo implements ReplicaIo {
                     break;
                 }
             }
-            write.seal(bytes.length, true);
+            write.seal(bytes.length, /* sync= */ true);
             stored = write.awaitReply();
             checksum = write.checksum();
         }

@@ -61,7 +61,7 @@ final class ChunkReceiver implements AutoCloseable {
     private @Nullable ChunkWriteReply failure;
     private long receivedBytes;
 
-    /** What all receivers of a node share. */
+    /** The resources that all receivers of a node share. */
     record Parts(
             NodeId self,
             ChunkStore store,

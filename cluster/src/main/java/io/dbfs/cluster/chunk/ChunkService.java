@@ -87,7 +87,7 @@ public final class ChunkService implements WireService, AutoCloseable {
         return BufferPool.forDirectIo((long) IDLE_BUFFERS_MAX * bufferBytes, IDLE_BUFFERS_MAX);
     }
 
-    /** At most one thread for each upload; idle ones end. */
+    /** Creates at most one thread per upload. Idle threads exit. */
     private static Executor diskThreads() {
         return new ThreadPoolExecutor(
                 0,
@@ -109,7 +109,6 @@ public final class ChunkService implements WireService, AutoCloseable {
         metrics.gauge("dbfs_chunk_uploads", "Chunks that are being written to this node.", this::uploads);
     }
 
-    /** How much is read and written. */
     public ChunkTraffic traffic() {
         return traffic;
     }
@@ -187,7 +186,7 @@ public final class ChunkService implements WireService, AutoCloseable {
             ChunkSender.refuse(client, refusal);
             return;
         }
-        // Through the socket it would get the files of all chunks.
+        // The socket would give a limited caller access to all chunk files.
         read(client, request.toBuilder().clearDescriptorSocketWanted().build());
     }
 

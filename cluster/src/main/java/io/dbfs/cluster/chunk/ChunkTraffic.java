@@ -49,7 +49,7 @@ public final class ChunkTraffic {
         return new Totals(nanoTime.getAsLong(), exchanges.count(), exchanges.totalNanos(), received.sum(), sent.sum());
     }
 
-    /** What was done since the last call. */
+    /** Returns the activity since the last call. */
     public synchronized Activity next() {
         Totals before = reported;
         Totals now = totals();

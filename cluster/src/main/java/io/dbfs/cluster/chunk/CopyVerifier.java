@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies copies of this node, and has bad ones repaired. Thread-safe. */
+/** Verifies this node's replicas and reports bad ones for repair. Thread-safe. */
 public final class CopyVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(CopyVerifier.class);
 

@@ -36,7 +36,7 @@ final class DescriptorSharing implements AutoCloseable {
         this.store = store;
     }
 
-    /** The address of the server; empty while it starts and where it is not supported. Does not block. */
+    /** Returns the server's address; empty while it is starting or if it is not supported. Does not block. */
     synchronized Optional<DescriptorSocket> socket() {
         if (!begun && !closed) {
             begun = true;
@@ -49,7 +49,7 @@ final class DescriptorSharing implements AutoCloseable {
         try {
             keep(new DescriptorServer(self, store));
         } catch (NativeException | LinkageError e) {
-            // No library for this processor, or the temporary directory does not allow loading one.
+            // There is no library for this CPU architecture, or the temporary directory does not allow loading one.
             LOG.info("short-circuit local reads are disabled: {}", e.toString());
         }
     }

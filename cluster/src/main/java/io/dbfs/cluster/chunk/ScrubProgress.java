@@ -31,13 +31,13 @@ public final class ScrubProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ScrubProgress.class);
     private static final String FILE = "SCRUB";
     private static final int FORMAT = 1;
-    /** Beyond it, damaged copies are counted as found, but not as repaired. */
+    /** Damaged replicas beyond this limit are counted when they are found, but not when they are repaired. */
     private static final int WAITING_MAX = 10_000;
 
     private final @Nullable Path file;
     /** The running pass, with {@code began_millis} 0 if there is none. */
     private ScrubPass.Builder current;
-    /** Likewise. */
+    /** The last completed pass, with {@code began_millis} 0 if there is none. */
     private ScrubPass.Builder last;
 
     private final Set<Long> waiting;
@@ -60,7 +60,7 @@ public final class ScrubProgress {
         return new ScrubProgress(file, Files.exists(file) ? read(file) : ScrubRecord.getDefaultInstance());
     }
 
-    /** Progress that is lost at the process's end. */
+    /** Returns progress that is not persisted. */
     public static ScrubProgress inMemory() {
         return new ScrubProgress(null, ScrubRecord.getDefaultInstance());
     }
@@ -169,7 +169,7 @@ public final class ScrubProgress {
                         .build());
     }
 
-    /** Registers what was found. */
+    /** Registers the scrub metrics. */
     public void describe(Metrics metrics) {
         metrics.gauge(
                 "dbfs_scrub_damaged_chunks",
@@ -198,9 +198,10 @@ public final class ScrubProgress {
     }
 
     /**
-     * What the node's reports say of the scrub. Every pass begins one interval after the one before, and should end within another.
+     * Returns the scrub figures for the node's reports. A pass starts one interval after the previous one and should
+     * finish within another.
      *
-     * @param interval in which every chunk is verified once
+     * @param interval the period in which every chunk is verified once
      */
     public synchronized StorageFigures.Builder figures(Duration interval, Instant now) {
         Instant due = lastBegan()

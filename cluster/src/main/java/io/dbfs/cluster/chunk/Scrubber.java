@@ -84,13 +84,13 @@ public final class Scrubber {
     }
 
     private boolean isDue() {
-        // Also after the clock was set back.
+        // A pass is also due if the clock was set back.
         return progress.lastBegan()
                 .filter(began -> Duration.between(began, clock.instant()).abs().compareTo(interval) < 0)
                 .isEmpty();
     }
 
-    /** Verifies the chunks behind the position; returns whether none is left. */
+    /** Verifies the chunks after the current position, and returns whether none is left. */
     private boolean pass() {
         Instant began = progress.runningSince().orElseThrow();
         List<ChunkEntry> next = store.following(progress.position());
@@ -100,7 +100,8 @@ public final class Scrubber {
                     return false;
                 }
                 if (chunk.sealedAt().isAfter(began)) {
-                    // It was verified as it came. Otherwise a pass would not end while more is written than it reads.
+                    // The chunk was verified on arrival. Skipping it lets a pass finish even if writes outpace the
+                    // scrub.
                     progress.skipped(chunk.id());
                 } else {
                     progress.passed(chunk.id(), verifier.verifyStored(chunk.id(), bandwidth::take));

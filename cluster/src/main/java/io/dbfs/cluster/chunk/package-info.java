@@ -1,4 +1,8 @@
-/** Receives, forwards and serves chunks, and copies them between nodes. */
+/**
+ * This package receives, forwards, serves and verifies the chunks of a node. Start with {@link ChunkService}.
+ * {@link ChunkCopier} fetches replicas for repair, {@link Scrubber} verifies them, and {@link DescriptorServer} serves
+ * short-circuit local reads.
+ */
 @NullMarked
 package io.dbfs.cluster.chunk;
 

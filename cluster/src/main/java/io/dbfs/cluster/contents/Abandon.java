@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records chunks that their writers abandoned and has the nodes delete them. A chunk stays recorded until the low watermark
- * passes it, so that a late commit that refers to it is refused.
+ * Records chunks that their writers abandoned and queues them for deletion. A chunk stays recorded until the low
+ * watermark passes it, so that a late commit that refers to it is refused.
  */
 final class Abandon {
     private Abandon() {}

@@ -9,7 +9,7 @@ import io.dbfs.proto.MirrorRecord;
 import io.dbfs.proto.SetDuty;
 import io.dbfs.proto.SetMirrorPosition;
 
-/** Commands on what the cluster does in a mirror pair. */
+/** Commands on the cluster's role in a mirror pair. */
 final class MirrorCommands {
     private MirrorCommands() {}
 

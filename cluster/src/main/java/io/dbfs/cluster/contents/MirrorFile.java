@@ -17,7 +17,7 @@ import io.dbfs.proto.FileRange;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.MirrorContents;
 
-/** Makes a file in a mirror what it is in the other cluster, in one step: readers find one version or the other, whole. */
+/** Atomically replaces a file in a mirror with the version from the other cluster. */
 public final class MirrorFile {
     private MirrorFile() {}
 

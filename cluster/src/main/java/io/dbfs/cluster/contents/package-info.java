@@ -1,6 +1,6 @@
 /**
- * Deterministic state machine of a cluster's contents: dispatches commands and handles those on nodes, replicas and locks. Pure:
- * no clock, no threads, no I/O except the state view.
+ * This package contains the deterministic state machine of a cluster and its commands on files, nodes, replicas and
+ * locks. It uses no clock or threads, and its only I/O is access to the state. Start with {@link ContentsMachine}.
  */
 @NullMarked
 package io.dbfs.cluster.contents;

@@ -252,7 +252,7 @@ public final class ClusterLeader implements AutoCloseable {
                 group.group().leadership().leaderRaftAddress());
     }
 
-    /** Whether this process leads and has finished its takeover. */
+    /** Whether this process leads and has finished initializing its term. */
     boolean ready() {
         return term != 0 && group.leads();
     }
@@ -270,7 +270,7 @@ public final class ClusterLeader implements AutoCloseable {
         return space;
     }
 
-    /** Has a node verify its replica of a chunk, if that is recorded as intact. */
+    /** Asks a node to verify its replica of a chunk, if the replica is recorded as intact. */
     void verify(int node, ChunkId chunk) {
         if (nodes.record(node).isPresent()) {
             group.readNow(view -> {
@@ -281,9 +281,10 @@ public final class ClusterLeader implements AutoCloseable {
     }
 
     /**
-     * Does what the supernode has the cluster do in a mirror pair: records a new duty, or renews the lease of the present one.
+     * Applies the mirror duty that the supernode has assigned: records a new duty or renews the lease of the current
+     * one.
      *
-     * @param askedNanos when the report was sent that the supernode replies to, by this leader's clock
+     * @param askedNanos when the answered report was sent, by this leader's clock
      */
     public void follow(ClusterDuty duty, long askedNanos) {
         if (!ready()) {

@@ -84,7 +84,9 @@ final class CopiedChanges {
         return waiting.values().stream().anyMatch(reply -> now - reply.sinceNanos() >= LATE_NANOS);
     }
 
-    /** The duty or the leadership has changed: what is copied is not known. Replies for which no copy is needed any more are given. */
+    /**
+     * Forgets the copy position after a change of duty or leadership, and releases replies that no longer need a copy.
+     */
     void reset() {
         ClusterDuty duty = group.serving().duty();
         boolean serves = duty.getEpoch() == 0 || duty.getServes();
@@ -98,8 +100,8 @@ final class CopiedChanges {
             if (acknowledges) {
                 reply.copied().complete(null);
             } else {
-                // The client asks the next leader, which has the outcome, or the other cluster, which may lack the
-                // change.
+                // The client retries at the next leader, which has the outcome, or at the other cluster, which may lack
+                // the change.
                 reply.copied().completeExceptionally(new NotLeaderException(""));
             }
         }

@@ -32,7 +32,7 @@ final class FileCheck {
         living = lost.readableNodes(view);
     }
 
-    /** @param from where to go on; the default instance begins with the first file */
+    /** @param from the position at which to resume; the default instance starts at the first file */
     CheckFilesReply run(FilePosition from) {
         if (from.getOffset() != 0) {
             FileAttributes begun = view.attributes(new InodeId(from.getInode()));
@@ -67,7 +67,7 @@ final class FileCheck {
         return files;
     }
 
-    /** Returns whether the file is done; otherwise the reply says where to go on. */
+    /** Returns whether the file is complete. Otherwise the reply holds the position at which to resume. */
     private boolean check(FileAttributes file, long from) {
         long[] end = {from};
         boolean[] done = {true};

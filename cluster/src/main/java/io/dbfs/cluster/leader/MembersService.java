@@ -228,7 +228,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
                             + " runs a release that the cluster no longer supports: feature level "
                             + request.getKnownLevel() + " (expected: >= " + level + ")");
         }
-        // Every leader parses them.
+        // Validate the addresses, because every later leader parses them.
         HostPort.require(request.getAddress());
         HostPort.require(request.getRaftAddress());
         requireNotRunningElsewhere(request);

@@ -50,7 +50,7 @@ final class NodeAdmission {
     /**
      * Starts to remove a node.
      *
-     * @throws FsException if the cluster needs the node; by force only if the others would be no majority
+     * @throws FsException if the cluster needs the node; a forced removal only fails if quorum would be lost
      */
     CompletableFuture<LeaveReply> leave(LeaveRequest request) {
         int id = request.getNodeId();
@@ -68,7 +68,7 @@ final class NodeAdmission {
         return LeaderCommands.forceOut(id);
     }
 
-    /** Replicas of the previous release would ignore what is new, and differ from the others then. */
+    /** Replicas of the previous release would ignore the new fields and diverge. */
     private void requireFinalizedUpgrade() {
         if (group.group().featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
             throw new FsException(
@@ -78,7 +78,7 @@ final class NodeAdmission {
     }
 
     /**
-     * Starts to drain a node, or has it store chunks again.
+     * Starts or cancels the drain of a node.
      *
      * @throws FsException if the cluster needs the node
      */
@@ -93,7 +93,7 @@ final class NodeAdmission {
         return change(command).thenApply(done -> DrainReply.getDefaultInstance());
     }
 
-    /** The node, if the others can do without it. */
+    /** Returns the node's record, or fails if the cluster needs the node. */
     private NodeRecord requireSpare(int id) {
         NodeRecord node = require(id);
         if (node.getState() != NodeState.LEAVING) {
@@ -117,9 +117,9 @@ final class NodeAdmission {
     }
 
     /**
-     * Begins or ends the time in which a node may be silent.
+     * Starts or ends a node's maintenance window.
      *
-     * @throws FsException if it is too long
+     * @throws FsException if the window is too long
      */
     CompletableFuture<MaintainReply> maintain(MaintainRequest request) {
         requireFinalizedUpgrade();

@@ -4,7 +4,7 @@ import io.dbfs.cluster.chunk.ReplicaIo;
 import java.util.concurrent.Executor;
 
 /**
- * What a leader needs from its node in order to read and write packs.
+ * The node resources with which a leader reads and writes packs.
  *
  * @param readers run the reads for clients; they may block, and have a bounded queue
  * @param throttle returns when background work may continue

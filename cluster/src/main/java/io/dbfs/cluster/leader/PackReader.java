@@ -38,7 +38,7 @@ final class PackReader {
     private final NodeMonitor nodes;
     private final ObjIntConsumer<ChunkId> suspect;
 
-    /** @param suspect is told of a pack and a node whose replica is damaged or missing */
+    /** @param suspect receives the pack and the node of each damaged or missing replica */
     PackReader(ReplicaIo io, NodeMonitor nodes, ObjIntConsumer<ChunkId> suspect) {
         this.io = io;
         this.nodes = nodes;

@@ -76,7 +76,7 @@ final class PackedReplies {
                         .build());
     }
 
-    /** For a mirror, which stores the bytes inline and packs them itself. */
+    /** Inlines packed bytes for a mirror, which packs them again itself. */
     CompletableFuture<ReadFileReply> file(ReadFileReply reply) {
         List<Extent> stored =
                 reply.getExtentsList().stream().map(ExtentRecord::getExtent).toList();

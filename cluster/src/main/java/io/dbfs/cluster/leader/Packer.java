@@ -37,7 +37,7 @@ final class Packer {
     private static final Logger LOG = LoggerFactory.getLogger(Packer.class);
     private static final int PACK_BYTES_MAX = 4 << 20;
 
-    /** Of one file in one pack. The rest follows in the next pass. */
+    /** The maximum bytes of one file in one pack. The rest follows in the next pass. */
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     private static final int FILE_EXTENTS_MAX = 512;

@@ -1,6 +1,7 @@
 /**
- * The leader of a cluster: serves clients from the replicated state, places chunks, monitors nodes and schedules repair.
- * Everything beyond the replicated state is in memory and rebuilt from heartbeats.
+ * This package contains the services of a cluster's leader, which rebuilds its in-memory state from heartbeats after an
+ * election. Start with {@link ClusterLeader}. {@link ContentsService} serves files, {@link LocksService} serves locks,
+ * {@link MembersService} serves nodes, {@link Allocator} places chunks, and {@link Packer} packs small files.
  */
 @NullMarked
 package io.dbfs.cluster.leader;

@@ -52,7 +52,7 @@ public final class FillLevels {
         return nodes.stream().mapToLong(Space::usedBytes).sum();
     }
 
-    /** Of nodes on one filesystem. */
+    /** Returns the free space of nodes that share a filesystem. */
     private static long free(Collection<Space> sharing) {
         return sharing.stream().mapToLong(Space::freeBytes).min().orElse(0);
     }

@@ -56,7 +56,7 @@ public final class LeaderCommands {
                 .build();
     }
 
-    /** Has a node's chunks copied elsewhere, after which it stays. */
+    /** Returns the command that moves a node's chunks elsewhere but keeps it in the cluster. */
     public static ContentsCommand drain(int node) {
         return ContentsCommand.newBuilder()
                 .setSetNodeState(SetNodeState.newBuilder()
@@ -66,7 +66,7 @@ public final class LeaderCommands {
                 .build();
     }
 
-    /** Has a node forgotten, with the chunks that are only there. */
+    /** Returns the command that removes a node by force, which loses the chunks that only it stores. */
     public static ContentsCommand forceOut(int node) {
         return ContentsCommand.newBuilder()
                 .setSetNodeState(SetNodeState.newBuilder()

@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * The time for which an administrator expects a node to be silent, as for work on its host. Its end is part of the state, by the
- * leader's wall clock, so that the next leader knows it. Thread-safe.
+ * Manages maintenance windows, in which a node is expected to be unreachable. The end of a window is replicated as a
+ * wall clock time, so that the next leader knows it. Thread-safe.
  */
 public final class Maintenance {
     static final Duration LONGEST = Duration.ofDays(30);
@@ -45,7 +45,7 @@ public final class Maintenance {
         return Math.max(0, node.getMaintenanceUntilMillis() - clock.millis());
     }
 
-    /** Ends what is over. */
+    /** Clears expired maintenance windows. */
     public void tick() {
         for (NodeRecord node : nodes.records()) {
             if (node.getMaintenanceUntilMillis() != 0 && leftMillis(node) == 0) {

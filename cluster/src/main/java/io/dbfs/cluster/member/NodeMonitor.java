@@ -145,7 +145,7 @@ public final class NodeMonitor {
                 .collect(Collectors.toSet());
     }
 
-    /** The last heartbeats of the nodes that are not silent. */
+    /** Returns the last heartbeats of the reachable nodes. */
     public synchronized List<HeartbeatRequest> reports() {
         return nodes.values().stream()
                 .filter(node -> health(node) == Health.HEALTHY)
@@ -220,7 +220,7 @@ public final class NodeMonitor {
                 .toList();
     }
 
-    /** How long the active nodes have been silent. */
+    /** Returns how long each active node has been unreachable. */
     synchronized List<RepairBrake.Watched> silences() {
         return nodes.values().stream()
                 .filter(node -> node.record.getState() == NodeState.ACTIVE)

@@ -5,7 +5,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.config.Quantities;
 import java.util.List;
 
-/** Decides whether a node may be removed: only if the others can store its chunks and remain a majority. */
+/** Allows the removal of a node only if the others can store its chunks and keep quorum. */
 public final class RemovalPolicy {
     private RemovalPolicy() {}
 
@@ -70,9 +70,9 @@ public final class RemovalPolicy {
     }
 
     /**
-     * Refuses the removal of a node without which the voters are no majority.
+     * Refuses a removal that would lose quorum.
      *
-     * @throws FsException EBUSY, with the reason and what to do
+     * @throws FsException EBUSY, with the reason and the remedy
      */
     public static void checkMajority(Removal removal) {
         if (removal.voters().contains(removal.self()) && !VoterPolicy.keepsMajority(removal.voters(), removal.self())) {

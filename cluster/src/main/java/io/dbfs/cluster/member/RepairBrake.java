@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides which silent nodes are declared dead, so that their chunks are re-replicated. Usually one node or one host fails at a
- * time. When several hosts with a large share of the nodes are silent at once, a network or power failure is more likely:
- * re-replicating everything would fill the remaining nodes for nothing, so these nodes get more time.
+ * Decides which unreachable nodes are declared dead, so that their chunks are re-replicated. Usually one node or host
+ * fails at a time. If several hosts with a large share of the nodes are unreachable at once, a network or power failure
+ * is more likely. Re-replicating everything would needlessly fill the remaining nodes, so the unreachable ones get more
+ * time.
  */
 final class RepairBrake {
     /** A mass failure affects more than this share of the nodes, on more than one host. */
@@ -15,15 +16,15 @@ final class RepairBrake {
 
     private RepairBrake() {}
 
-    /** How long a node that is not declared dead has been silent. */
+    /** How long a node that is not declared dead has been unreachable. */
     enum Silence {
-        /** Not silent, or within the timeout of a planned stop. */
+        /** The node is reachable, or within the timeout of a planned stop. */
         NONE,
-        /** Silent for a short time. */
+        /** The node has been unreachable for a short time. */
         SUSPECT,
-        /** Silent for the time after which nodes are declared dead. */
+        /** The node has been unreachable long enough to be declared dead. */
         DEAD,
-        /** Silent for longer than the timeout of a planned stop. */
+        /** The node has been unreachable for longer than the timeout of a planned stop. */
         OVERDUE
     }
 

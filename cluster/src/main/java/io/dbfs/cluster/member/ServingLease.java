@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a cluster's leader may serve clients. A cluster in a mirror pair may only under a lease that the supernode renews, so that one that
- * is cut off stops before the other one begins. Any other cluster always may. Thread-safe.
+ * Decides whether a cluster's leader may serve clients. A cluster in a mirror pair needs a lease that the supernode
+ * renews, so a partitioned cluster stops before its partner starts. Other clusters need no lease. Thread-safe.
  */
 public final class ServingLease {
     private final LongSupplier nanoClock;
     private final Supplier<ClusterDuty> recorded;
-    /** As recorded in the cluster's state; null: to be read. */
+    /** The duty in the cluster's state, or null if it must be read again. */
     private volatile @Nullable ClusterDuty duty;
 
     private volatile long untilNanos;
@@ -52,7 +52,7 @@ public final class ServingLease {
             known = recorded.get();
             duty = known;
             if (resets.get() != before) {
-                // What was read may be older than the change.
+                // The value may have been read before the change.
                 duty = null;
             }
         }

@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
  * count: a node that copies chunks would leave the next ones to others. Guarded by its owner's lock.
  */
 final class SpareCapacity {
-    /** Processors and disk are busy from this share of the time on, */
+    /** The CPU or the disk counts as busy at this utilization. */
     private static final double BUSY = 0.75;
-    /** and memory when less than this share of it is available. */
+    /** Memory counts as busy if less than this share is available. */
     private static final double MEMORY_AVAILABLE_MIN = 0.1;
-    /** A node that works all the time is judged by its whole load after so long: if that is high, it pauses, and the next load is that of others. */
+    /**
+     * After working continuously for this long, a node is judged by its total load. If that is high, the node pauses,
+     * so the next sample shows only the load of other programs.
+     */
     private static final long WORKING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private boolean judged;
@@ -34,7 +37,7 @@ final class SpareCapacity {
         return spare;
     }
 
-    /** Whether the load since the last heartbeat is also that of tasks from the leader. */
+    /** Whether the load since the last heartbeat includes tasks from the leader. */
     private static boolean works(HeartbeatRequest report) {
         return report.getCopiedCount() > 0 || report.getRunningList().stream().anyMatch(SpareCapacity::isAssigned);
     }

@@ -47,7 +47,7 @@ final class FileCopier {
 
     private static final int INLINE_BYTES_MAX = 512 << 10;
     private static final int INLINE_EXTENT_BYTES_MAX = 32 << 10;
-    /** Data after which chunks are committed to a file of their own: they would become void if that took too long. */
+    /** After this many bytes, chunks are committed to a staging file, because uncommitted chunks eventually expire. */
     private static final long STAGED_BYTES = 1L << 30;
     /** The same for a slow copy. */
     private static final long STAGED_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -59,7 +59,7 @@ final class FileCopier {
     private final SourceLog log;
     private final LongSupplier nanoClock;
 
-    /** What is known about a file that is to be copied. */
+    /** The reason for copying a file. */
     enum Cause {
         /** It has changed, and the change log has been followed since the file was last copied or compared. */
         CHANGED,
@@ -97,10 +97,10 @@ final class FileCopier {
             RollbackStatus rollback) {}
 
     /**
-     * Makes a file here what it is in the other cluster. A version that the other cluster lacks is retained first.
+     * Copies a file from the other cluster. A local version that the other cluster lacks is retained first.
      *
-     * @param copied is given the length of each part in bytes
-     * @throws FsException if a cluster does not answer or data cannot be read; ESTALE once the epoch has ended
+     * @param copied receives the length of each part in bytes
+     * @throws FsException if a cluster does not respond or data cannot be read; ESTALE once the epoch has ended
      */
     void copy(InodeId inode, Cause cause, IntConsumer copied) {
         Copy copy = new Copy(inode, cause, copied);
@@ -113,7 +113,7 @@ final class FileCopier {
         }
     }
 
-    /** Drops what earlier copies have left that did not end. */
+    /** Deletes the leftovers of unfinished copies. */
     void clean() {
         for (FileAttributes staged : to.files(InternalInodes.STAGED - 1, 1000)) {
             drop(staged.getInode());
@@ -183,7 +183,7 @@ final class FileCopier {
         return extent.getOffset() + Integer.toUnsignedLong(extent.getLength());
     }
 
-    /** The attempts to copy one file. What one has copied the next one uses: chunks do not change. */
+    /** The attempts to copy one file. Chunks are immutable, so each attempt reuses the data of earlier ones. */
     private final class Copy {
         private final InodeId inode;
         private final Cause cause;

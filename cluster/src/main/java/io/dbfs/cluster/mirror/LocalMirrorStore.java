@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
-/** The cluster that this process leads, as the place of copies. Thread-safe. */
+/** Stores mirrored files in the cluster that this process leads. Thread-safe. */
 public final class LocalMirrorStore implements MirrorStore {
     private static final long TIMEOUT_SECONDS = 20;
 

@@ -6,11 +6,11 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 
 /**
- * What copies to a mirror are made with.
+ * The dependencies of mirroring.
  *
- * @param store receives them
+ * @param store receives the copies
  * @param sources the other clusters
- * @param threads copy the parts of a file; none of them copies a whole one
+ * @param threads copy the parts of a file, never a whole one
  * @param throttle waits until the background bandwidth permits this many bytes
  * @param charge counts bytes against that bandwidth without waiting
  * @param running lists the files that are being copied

@@ -49,7 +49,7 @@ final class MirrorQueue {
      */
     record Waiting(long reply, long sinceNanos, long sizeBytes, long notBeforeNanos, boolean dropped) {}
 
-    /** {@code files}: whose first change it has. */
+    /** @param files the number of files whose first change is in this reply */
     private record Reply(ChangePosition position, int files) {}
 
     /** {@code reached}: all changes before it are copied. */

@@ -279,7 +279,7 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         }
     }
 
-    /** Tells later runs, the supernode and the source that all files are copied up to a position. */
+    /** Publishes the position up to which all files are copied, for later runs, the supernode and the source. */
     private void publish(ChangePosition reached, boolean isIdle) {
         if (recordsPositions() && (isIdle || !hasAllFiles || time.monotonicNanos() - recordedNanos >= POSITION_NANOS)) {
             save(SetMirrorPosition.newBuilder().setPosition(reached).setComplete(true));
@@ -297,7 +297,10 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         }
     }
 
-    /** Below this level, a position cannot be told from one that an earlier release saved too early, so every run compares. */
+    /**
+     * Below this level, a position may have been saved too early by an earlier release, so every run compares all
+     * files.
+     */
     private boolean recordsPositions() {
         return ports.store().featureLevel() >= FeatureLevel.RELEASE_0_4;
     }

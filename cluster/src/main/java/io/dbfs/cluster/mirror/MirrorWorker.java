@@ -22,13 +22,13 @@ public final class MirrorWorker implements AutoCloseable {
     private volatile @Nullable MirrorRun run;
     private volatile String trouble = "";
     private volatile boolean closed;
-    /** What the last run has recorded is of no use: the other cluster's log does not go back so far. */
+    /** Whether the recorded position is unusable because the source's log no longer reaches back to it. */
     private boolean comparesAgain;
 
     /**
-     * @param duties returns the duty of the cluster that this process leads; the default instance if it leads none
-     * @param records returns how far earlier runs have come
-     * @param signal has {@link #tick} called soon
+     * @param duties returns the duty of the cluster that this process leads, or the default instance if it leads none
+     * @param records returns the progress of earlier runs
+     * @param signal schedules a call of {@link #tick}
      */
     public MirrorWorker(
             Supplier<ClusterDuty> duties,

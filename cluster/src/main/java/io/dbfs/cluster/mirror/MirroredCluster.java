@@ -24,10 +24,10 @@ public interface MirroredCluster {
     /** Whether the namespace confirms that a file was deleted. */
     boolean isDeleted(InodeId inode);
 
-    /** A file's extents that end behind {@code offset}, in order. */
+    /** Returns a file's extents that end after {@code offset}, in order. */
     ReadFileReply file(InodeId inode, long offset);
 
-    /** Index of the last change in the cluster's log after this position, or the position's where there is none. */
+    /** Returns the log index of the last change after this position, or the position's index if there is none. */
     long lastChange(ChangePosition since);
 
     /** Reports to the cluster that all changes before this position of its log are copied. */

@@ -9,11 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the cluster and the supernode have accepted this node since its start, and decides what to do if not.
+ * Tracks whether the cluster and the supernode have accepted this node since it started, and decides what to do if not.
  *
- * <p>A refusal ends the process. So does an unreachable supernode if the node is new: its configuration is probably problem, and a
- * process that waits forever would hide that. A node that was accepted once waits without limit: after a power failure of the
- * whole site all nodes start at once and need each other's votes and replicas. Thread-safe.
+ * <p>The process exits after a refusal. A new node also exits if the supernode is unreachable, because its
+ * configuration is probably wrong and waiting forever would hide that. A node that was accepted once waits
+ * indefinitely: after a site-wide power failure, all nodes start at once and need each other's votes and replicas.
+ * Thread-safe.
  */
 final class Acceptance {
     static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);

@@ -7,21 +7,20 @@ import io.dbfs.common.metrics.Metrics;
 import java.time.Duration;
 
 /**
- * What a node's background work shares.
+ * The resources that a node's background tasks share.
  *
- * @param bandwidth for all of it that reads or copies chunks
- * @param running what of it runs now
- * @param scrubInterval in which every chunk, and the metadata, are verified once
+ * @param bandwidth limits all tasks that read or copy chunks
+ * @param running the tasks in progress
+ * @param scrubInterval the period in which all chunks and the metadata are verified once
  */
 record BackgroundParts(
         BackgroundBandwidth bandwidth, RunningTasks running, ScrubProgress scrubbed, Duration scrubInterval) {
-    /** Registers what the work does and finds. */
+    /** Registers the metrics of background work. */
     void describe(Metrics metrics) {
         running.describe(metrics);
         scrubbed.describe(metrics);
     }
 
-    /** With these settings. */
     static BackgroundParts of(BackgroundSettings settings, ScrubProgress scrubbed) {
         return new BackgroundParts(
                 new BackgroundBandwidth(settings.bytesPerSecond(), System::nanoTime),

@@ -5,10 +5,10 @@ import io.dbfs.raft.StateScrub;
 import java.time.Duration;
 
 /**
- * Settings of a node's background work.
+ * The settings of a node's background work.
  *
- * @param bytesPerSecond that it may read and copy on an idle host
- * @param scrubInterval in which every chunk, and the metadata, are verified once
+ * @param bytesPerSecond the limit for reading and copying on an idle host
+ * @param scrubInterval the period in which all chunks and the metadata are verified once
  */
 public record BackgroundSettings(long bytesPerSecond, Duration scrubInterval) {
     /** 64 MiB/s, 14 days. */

@@ -5,5 +5,5 @@ import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.mirror.MirrorWorker;
 import java.util.Optional;
 
-/** What a node has of its cluster's metadata and leadership; all absent from one that only stores chunks. */
+/** A node's roles as metadata replica, leader and mirror worker. All are absent on a node that only stores chunks. */
 record MetadataRoles(Optional<ContentsGroup> group, Optional<ClusterLeader> leader, Optional<MirrorWorker> mirror) {}

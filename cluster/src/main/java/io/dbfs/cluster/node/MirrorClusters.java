@@ -25,7 +25,7 @@ import io.dbfs.rpc.leader.LogFollower;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Finds the clusters that are copied through the supernode. Thread-safe. */
+/** Locates source clusters through the supernode. Thread-safe. */
 final class MirrorClusters implements MirrorSources {
     private final Channels channels;
     private final SupernodeRequests supernodes;

@@ -24,7 +24,7 @@ public record NodeConfig(
         Duration electionTimeout,
         ReadMode reads,
         boolean directIo) {
-    /** Long enough for a loaded host to be late, short enough for a new leader within two seconds. */
+    /** This tolerates delays on a loaded host and still allows an election within two seconds. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(800);
 
     private static final int CHUNK_SIZE_BYTES_MIN = 64 << 10;

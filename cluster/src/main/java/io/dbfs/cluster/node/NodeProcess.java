@@ -185,7 +185,7 @@ final class NodeProcess implements AutoCloseable {
         return id == 0 ? NOT_JOINED : new NodeId(id);
     }
 
-    /** The leader alone knows. */
+    /** Only the leader can answer this. */
     private static boolean refers(Optional<ContentsGroup> group, InodeId file, ChunkId chunk) {
         return group.filter(ContentsGroup::leads)
                 .orElseThrow(() -> new NotLeaderException(""))
@@ -257,7 +257,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private MirrorWorker mirror(ContentsGroup group, GroupCalls calls) {
-        // Of its own: the other one also says what is wrong with this node's cluster.
+        // This needs a separate instance, because the other one also tracks the problems of this node's cluster.
         SupernodeRequests supernodes = new SupernodeRequests(channels, parts.supernodes());
         return new MirrorWorker(
                 () -> group.leads() ? group.serving().duty() : ClusterDuty.getDefaultInstance(),

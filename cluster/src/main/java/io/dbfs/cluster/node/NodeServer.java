@@ -107,7 +107,7 @@ public final class NodeServer implements AutoCloseable {
         SupernodeFile.keep(supernodes, directory.path(), guests.supernodes());
         FileChunkStore store = FileChunkStore.open(
                 ChunkStoreOptions.of(directories.chunks(), reserveBytes(config)).withDirectIo(config.directIo()));
-        // Until the supernode replies that no process returns to the previous release.
+        // Use the old format until the supernode confirms that a downgrade is no longer possible.
         store.writeAs(ChunkFormat.BLOCKS);
         WireServer wire;
         try {
@@ -197,7 +197,10 @@ public final class NodeServer implements AutoCloseable {
         process.listen(status);
     }
 
-    /** Completes with a one-line reason when the node cannot continue; its process should then end and may be restarted. */
+    /**
+     * Completes with a one-line reason when the node cannot continue. Its process should then exit and may be
+     * restarted.
+     */
     public CompletableFuture<String> failed() {
         return failed.copy();
     }
@@ -252,7 +255,7 @@ public final class NodeServer implements AutoCloseable {
         directories.requireOwn();
         backup.requireSystemOf(directories.both());
         if (Files.isDirectory(directories.chunks()) && Files.notExists(data.resolve(DataDirectory.LOCK_FILE))) {
-            // Of a node whose other files are all lost.
+            // The node has lost all of its other files.
             Files.createFile(data.resolve(DataDirectory.LOCK_FILE));
         }
         try (DataDirectory directory =
@@ -292,7 +295,7 @@ public final class NodeServer implements AutoCloseable {
                 fatal);
     }
 
-    /** Of the Raft group of a cluster. */
+    /** Returns the ID of a cluster's Raft group. */
     public static String groupId(String cluster) {
         return GroupNames.ofCluster(cluster);
     }

@@ -45,7 +45,7 @@ final class NodeThreads implements AutoCloseable {
     final ExecutorService copies;
     /** Deletes, verifies and compacts. */
     final ExecutorService upkeep;
-    /** Parts of compactions and of copies to a mirror, which wait for them. */
+    /** Runs the parts of compactions and mirror copies, while their parent tasks wait. */
     final ExecutorService parts;
 
     /** Packs small files while this node leads, and shrinks its metadata afterwards. */
@@ -67,7 +67,7 @@ final class NodeThreads implements AutoCloseable {
         parts = workers(node + "-part", PARTS);
     }
 
-    /** Threads that end when there is nothing to do. */
+    /** Creates a pool whose threads exit when idle. */
     private static ExecutorService workers(String name, int threads) {
         return workers(name, threads, WORK_MAX);
     }

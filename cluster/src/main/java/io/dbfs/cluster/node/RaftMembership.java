@@ -37,7 +37,7 @@ final class RaftMembership {
             begin(due.get());
         } else if (isDrained()
                 && group.group().members().stream().filter(Member::votes).count() > 1) {
-            // Only then can it give its vote away.
+            // A leader must step down before it can give up its vote.
             LOG.info("this node is drained and is transferring leadership");
             group.group().stepDown();
         }

@@ -77,7 +77,7 @@ final class Reporter {
     private final BackgroundParts background;
     private int failures;
     private volatile boolean stopping;
-    /** What was last reported. */
+    /** The last report. */
     private volatile NodeReport last = NodeReport.getDefaultInstance();
 
     /**
@@ -117,7 +117,10 @@ final class Reporter {
         stopping = true;
     }
 
-    /** Registers the node's load, and what the cluster's leader knows of it: that one alone, since others would be added up. */
+    /**
+     * Registers the metrics of the node and its cluster. Only the leader exports the latter, so that they are not
+     * counted twice.
+     */
     void describe(Metrics metrics) {
         metrics.gauge(
                 "dbfs_host_cpu_ratio",
@@ -204,7 +207,8 @@ final class Reporter {
             system.adopt(reply.getSystemId());
             identity.inodeMark().raise(reply.getInodeMark());
             follow(reply.getFeatureLevel());
-            // Files of the newer format are lost to the previous release, to which a system can return until then.
+            // The previous release cannot read the newer format, and a downgrade is possible until the upgrade is
+            // finalized.
             store.writeAs(
                     reply.getFeatureLevel() < FeatureLevel.LOCAL_DECISIONS ? ChunkFormat.BLOCKS : ChunkFormat.PAGES);
             if (reply.hasDuty()) {

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts a replica's database after packing has removed much data from it. The database compacts by the volume of its writes,
- * and packing writes little, so the removed bytes would stay on disk and in snapshots. Blocks; used by one thread.
+ * Compacts a replica's database after packing has removed much data from it. The database compacts by write volume, and
+ * packing writes little, so the removed bytes would stay on disk and in Raft snapshots. Blocks; used by one thread.
  */
 final class StateShrinker {
     private static final Logger LOG = LoggerFactory.getLogger(StateShrinker.class);

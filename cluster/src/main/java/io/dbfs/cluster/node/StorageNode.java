@@ -113,7 +113,7 @@ final class StorageNode {
         return left;
     }
 
-    /** Whether the cluster has let it go. The process has nothing to do any more, and can be ended. */
+    /** Whether the node has been removed from the cluster, so that its process can be stopped. */
     boolean hasLeft() {
         return left.isDone();
     }

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the supernode's addresses in a node's data directory, one on each line: a node that starts finds the supernode also when all
- * of the processes in its configuration have been replaced.
+ * Stores the supernode's addresses in a node's data directory, one per line. A restarting node can thus find the
+ * supernode even if all processes in its configuration have been replaced.
  */
 final class SupernodeFile {
     private static final Logger LOG = LoggerFactory.getLogger(SupernodeFile.class);

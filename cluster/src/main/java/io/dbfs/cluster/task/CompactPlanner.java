@@ -25,7 +25,7 @@ public final class CompactPlanner {
 
     /** One assignment takes further files only while it has fewer bytes to rewrite, so that it ends within seconds. */
     private static final long BATCH_BYTES = 4 << 20;
-    /** A file is assigned again when its node has not reported for so long that it works on it. */
+    /** A file is reassigned if its node has not reported working on it for this long. */
     private static final long TASK_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final NodeMonitor nodes;

@@ -33,7 +33,7 @@ public final class CopyPlanner {
     /** A copy that is not reported within this time is assigned to another node. */
     private static final long TASK_NANOS = Duration.ofSeconds(60).toNanos();
 
-    /** Workers of a node that moves leave idle, for repairs. */
+    /** The number of a node's workers that are reserved for repairs. */
     private static final int WORKERS_RESERVED = 2;
 
     private final NodeMonitor nodes;
@@ -209,7 +209,7 @@ public final class CopyPlanner {
         return backoff.isDue(WorkBackoff.Work.copy(chunk));
     }
 
-    /** Whether a copy's time is over. A repair is not left to a node that has fallen silent. */
+    /** Whether a copy has timed out. A repair is also withdrawn from an unreachable node. */
     private boolean hasEnded(Copying copying, long nowNanos) {
         return copying.deadlineNanos() - nowNanos < 0
                 || (copying.from() == 0 && nodes.health(copying.to()) != Health.HEALTHY);
@@ -239,7 +239,7 @@ public final class CopyPlanner {
         return Integer.toUnsignedLong(record.getLength());
     }
 
-    /** Where the replicas are that count. */
+    /** Returns the failure domains of the replicas that count. */
     private List<FailureDomain> domains(ChunkRecord record) {
         return domains(record, record.getReplicasList());
     }

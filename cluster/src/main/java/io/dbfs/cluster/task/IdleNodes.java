@@ -4,11 +4,14 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * The nodes to which a node that asks for work leaves some of it: none if it is idle itself. A busy node does only what no idle node can
- * do, so that the work ends on a cluster that is never idle. For one request.
+ * The idle nodes to which a busy node leaves work, for one request. A busy node only takes tasks that no idle node can
+ * do, so work still finishes on a cluster that is never idle. An idle node leaves no work to others.
  */
 final class IdleNodes {
-    /** A busy node that has left so many tasks to others does not look for more: it would search the whole queue every second. */
+    /**
+     * A busy node stops searching after leaving this many tasks to others. Otherwise it would scan the whole queue
+     * every second.
+     */
     private static final int LEFT_MAX = 64;
 
     private final Set<Integer> others;

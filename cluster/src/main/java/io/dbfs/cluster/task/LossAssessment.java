@@ -10,7 +10,7 @@ import io.dbfs.proto.LossPosition;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Says what the loss of some nodes at once would do to chunks, page by page: looks through the chunks of these nodes. */
+/** Assesses the effect of losing several nodes at once by scanning their chunks, page by page. */
 public final class LossAssessment {
     /** Chunks that one request looks at. */
     private static final int VISITS_MAX = 20_000;
@@ -86,7 +86,7 @@ public final class LossAssessment {
                 .toList();
         long left = readable.stream().filter(node -> !lost.contains(node)).count();
         if (readable.size() == left) {
-            // What is on these nodes cannot be read now either.
+            // The replicas on these nodes are already unreadable.
             return;
         }
         if (left == 0) {

@@ -124,8 +124,8 @@ public final class NodeWork {
     }
 
     /**
-     * The nodes whose replicas are dropped first when what a node has copied makes one more than needed. To be asked before
-     * {@link #finished}.
+     * Returns the nodes whose replicas are dropped first if the reported copies create a surplus. It must be called
+     * before {@link #finished}.
      */
     public List<Integer> dropFirst(HeartbeatRequest report) {
         return copies.dropFirst(report.getCopiedList());
@@ -148,7 +148,7 @@ public final class NodeWork {
                 .map(task -> new InodeId(task.getInode()))
                 .toList();
         compacting.forEach(compactions::renew);
-        // Also beside copies: a long repair must not keep files from being compacted.
+        // Compactions run alongside copies, so that a long repair cannot starve them.
         if (compacting.isEmpty() && report.getIdleWorkers() > 0) {
             reply.addAllCompactions(compactions.plan(view, node, COMPACTIONS_MAX));
         }
@@ -165,7 +165,7 @@ public final class NodeWork {
         return reply.build();
     }
 
-    /** What is being done and what waits, on all nodes. */
+    /** Lists the running and queued tasks of all nodes. */
     public ListTasksReply tasks(ContentsView view, NodeMonitor nodes, LostChunks lost) {
         return new TaskList(view, nodes, lost).of(copies.rebalances());
     }

@@ -14,14 +14,14 @@ import java.util.function.LongSupplier;
  * once there is one more than needed. Guarded by its owner's lock.
  */
 final class RebalancePlanner {
-    /** Moves begin when the fullest and the emptiest node differ by more than this share of their space, */
+    /** Rebalancing starts when the usage of the fullest and the emptiest node differs by more than this share. */
     static final double BEGIN_DIFFERENCE = 0.1;
-    /** and end when they differ by less than this. */
+    /** Rebalancing stops when the usage differs by less than this share. */
     static final double END_DIFFERENCE = 0.05;
 
     /** Chunks considered for one request. */
     private static final int SCAN_MAX = 1024;
-    /** When none of a node's chunks suits another one, they are not considered again for so long. */
+    /** If none of a node's chunks can move to another node, they are not scanned again for this long. */
     private static final long REST_NANOS =
             BackgroundTimer.REBALANCE_PAUSE.duration().toNanos();
 

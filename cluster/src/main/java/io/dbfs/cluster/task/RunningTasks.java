@@ -26,7 +26,7 @@ public final class RunningTasks {
 
     private final LongSupplier nanoClock;
     private final Set<Progress> running = new LinkedHashSet<>();
-    /** Of each kind, since the start. */
+    /** The totals for each kind of task since the node started. */
     private final Map<TaskKind, Totals> totals = new EnumMap<>(TaskKind.class);
 
     private record Totals(LongAdder ended, LongAdder doneBytes) {}
@@ -54,7 +54,7 @@ public final class RunningTasks {
             this.beganNanos = nanoClock.getAsLong();
         }
 
-        /** So many more bytes are done. */
+        /** Adds completed bytes. */
         public void advance(long bytes) {
             long unused = doneBytes.addAndGet(bytes);
             totalsOf(task.getKind()).doneBytes().add(bytes);
@@ -68,7 +68,7 @@ public final class RunningTasks {
         }
     }
 
-    /** Does some work, which is listed until it returns; {@code task} says what it is about. */
+    /** Runs work, and lists it as {@code task} until it returns. */
     public void run(RunningTask.Builder task, Consumer<Progress> work) {
         Progress begun = new Progress(task.build());
         synchronized (running) {
@@ -84,7 +84,7 @@ public final class RunningTasks {
         }
     }
 
-    /** Registers what is done, by kind. */
+    /** Registers the metrics for each kind of task. */
     public void describe(Metrics metrics) {
         byKind(
                 metrics::gauges,

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The cluster's background work at one moment: what runs, by the nodes' last heartbeats, and what waits, by the replicated state. */
+/**
+ * Lists the cluster's background work: running tasks from the last heartbeats, and queued tasks from the replicated
+ * state.
+ */
 final class TaskList {
     /** Files named for each kind. */
     private static final int FILES_MAX = 10;

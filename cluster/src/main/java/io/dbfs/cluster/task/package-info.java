@@ -1,4 +1,8 @@
-/** The background work that a node is doing, for operators to see. */
+/**
+ * This package plans and tracks background work: repair, rebalancing, compaction, verification and chunk audits. Start
+ * with {@link NodeWork}, which answers a heartbeat with tasks from {@link CopyPlanner} and {@link CompactPlanner}.
+ * {@link RunningTasks} tracks the work on each node.
+ */
 @NullMarked
 package io.dbfs.cluster.task;
 

@@ -11,6 +11,6 @@ import java.util.Comparator;
  * @param sealedAt time by the node's clock
  */
 public record ChunkEntry(ChunkId id, int length, Instant sealedAt) {
-    /** By ids as unsigned numbers. */
+    /** Orders chunks by unsigned ID. */
     static final Comparator<ChunkEntry> BY_ID = (one, other) -> Long.compareUnsigned(one.id.value(), other.id.value());
 }

@@ -21,7 +21,7 @@ public enum ChunkFormat {
         this.suffix = suffix;
     }
 
-    /** In the trailer. */
+    /** Returns the version that is stored in the trailer. */
     int version() {
         return version;
     }
@@ -31,7 +31,7 @@ public enum ChunkFormat {
         return checkedBytes;
     }
 
-    /** Of the file's name. */
+    /** Returns the suffix of the file name. */
     String suffix() {
         return suffix;
     }

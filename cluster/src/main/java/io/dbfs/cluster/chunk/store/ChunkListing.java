@@ -49,7 +49,7 @@ record ChunkListing(ChunkFiles files) {
         Path first = files.folder(after);
         List<Path> folders = new ArrayList<>();
         try (DirectoryStream<Path> all = Files.newDirectoryStream(files.root(), Files::isDirectory)) {
-            // Names of folders are as long as each other, and sorted as their ids are.
+            // Folder names have equal lengths, so they sort in ID order.
             all.forEach(folder -> {
                 if (folder.compareTo(first) >= 0) {
                     folders.add(folder);

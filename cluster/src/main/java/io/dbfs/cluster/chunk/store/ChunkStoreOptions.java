@@ -38,7 +38,13 @@ public record ChunkStoreOptions(
     /** The default settings. */
     public static ChunkStoreOptions of(Path root, long reserveBytes) {
         return new ChunkStoreOptions(
-                root, reserveBytes, USUAL_CHUNK_BYTES, OPEN_FILES_MAX, SYNC_THREADS, PENDING_SYNCS_MAX, true);
+                root,
+                reserveBytes,
+                USUAL_CHUNK_BYTES,
+                OPEN_FILES_MAX,
+                SYNC_THREADS,
+                PENDING_SYNCS_MAX,
+                /* directIo= */ true);
     }
 
     /** The same settings with or without direct I/O. */

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  */
 record ChunkTrailer(ChunkFormat format, ChunkId id, int length, int[] checksums) {
     private static final long MAGIC = 0x4442_4653_4348_4e4bL; // "DBFSCHNK"
-    /** What the trailer has beside the checksums. */
+    /** The size of the trailer without the checksums. */
     static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 4 + 4;
 
     /** The file was read, and its size or its trailer is wrong. */

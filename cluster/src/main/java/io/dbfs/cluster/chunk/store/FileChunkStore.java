@@ -43,7 +43,7 @@ public final class FileChunkStore implements ChunkStore {
     private final AtomicLong bytes = new AtomicLong();
     /** Free bytes promised to chunks that are being written. */
     private final AtomicLong promisedBytes = new AtomicLong();
-    /** Of new chunks. */
+    /** The format of new chunks. */
     private volatile ChunkFormat format = ChunkFormat.PAGES;
 
     private FileChunkStore(ChunkStoreOptions options) throws IOException {
@@ -104,7 +104,7 @@ public final class FileChunkStore implements ChunkStore {
     @Override
     public WritableChunk replace(ChunkId id, int bytesMax) {
         recovery.require(id);
-        // Never an older one than that of the damaged file, which would be found in its place.
+        // The format must not be older than that of the damaged file, or lookups would still find that file.
         ChunkFormat current = Files.exists(files.sealed(id, ChunkFormat.PAGES)) ? ChunkFormat.PAGES : format;
         return begin(id, bytesMax, current, (chunk, length, file) -> replace(chunk, current, length, file));
     }
@@ -291,7 +291,7 @@ public final class FileChunkStore implements ChunkStore {
 
         @Override
         public void seal(ChunkId id, int length, FileChannel file) throws IOException {
-            // All is written, while sealing may wait for the disk.
+            // All data is written, so release the reservation before sealing waits for the disk.
             release(bytesLeft);
             sealing.seal(id, length, file);
         }
@@ -307,7 +307,7 @@ public final class FileChunkStore implements ChunkStore {
         }
     }
 
-    /** What happens to a complete chunk; takes over closing its file. */
+    /** Handles a complete chunk and takes ownership of its file. */
     private interface Sealing {
         void seal(ChunkId id, int length, FileChannel file) throws IOException;
     }

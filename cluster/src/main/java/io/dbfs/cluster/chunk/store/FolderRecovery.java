@@ -104,7 +104,7 @@ final class FolderRecovery {
         ChunkId id = chunk.id();
         Path file = chunk.path();
         if (!files.find(id).path().equals(file)) {
-            // It was replaced by one of a newer format, and the process ended before it was deleted.
+            // The file was replaced by one of a newer format, and the process stopped before deleting it.
             Files.delete(file);
             return Optional.empty();
         }

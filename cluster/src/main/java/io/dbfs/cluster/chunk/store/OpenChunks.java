@@ -24,7 +24,7 @@ final class OpenChunks implements AutoCloseable {
     OpenChunks(ChunkFiles files, int openMax) {
         this.files = files;
         this.open = Caffeine.newBuilder()
-                // Files are opened within the cache, where those of neighbouring keys wait for each other.
+                // Files are opened inside the cache, so opens with neighboring keys block each other.
                 .initialCapacity(openMax)
                 .maximumSize(openMax)
                 .executor(Runnable::run)

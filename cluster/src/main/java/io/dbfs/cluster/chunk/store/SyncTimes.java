@@ -16,7 +16,7 @@ final class SyncTimes {
     @GuardedBy("this")
     private Sum current = Sum.NONE;
 
-    /** Of the period before, which alone is complete. */
+    /** The sum of the previous period, which is the only complete one. */
     @GuardedBy("this")
     private Sum last = Sum.NONE;
 
@@ -35,7 +35,7 @@ final class SyncTimes {
         current = new Sum(current.count + 1, current.nanos + nanos);
     }
 
-    /** Of the syncs since the minute before this one began; zero if there were none. */
+    /** Returns the average sync time since the start of the previous minute, or zero if there were no syncs. */
     synchronized Duration average() {
         proceed();
         long count = current.count + last.count;

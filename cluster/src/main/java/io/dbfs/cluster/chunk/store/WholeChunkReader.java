@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads chunk files whole to verify them, past the page cache where the filesystem supports that: a page in memory can be intact
- * while the disk's copy of it is not, and pages that programs use are not evicted. Thread-safe.
+ * Verifies whole chunk files, bypassing the page cache if the filesystem supports it. A cached page could hide damage
+ * on the disk, and the reads would evict pages that programs use. Thread-safe.
  */
 final class WholeChunkReader {
     private static final Logger LOG = LoggerFactory.getLogger(WholeChunkReader.class);
@@ -47,8 +47,8 @@ final class WholeChunkReader {
             try (FileChannel file = direct.get()) {
                 return reader.verify(file);
             } catch (IOException e) {
-                // Also what a filesystem with a larger alignment answers. If the disk is at fault, the next attempt
-                // fails as well.
+                // A filesystem that needs a larger alignment also fails this way. If the disk is at fault, the next
+                // attempt fails too.
                 LOG.debug("{} is read through the page cache: {}", path, e.toString());
             }
         }

@@ -1,4 +1,7 @@
-/** A node's chunks on disk: written once, verified when read, recovered after a crash. */
+/**
+ * This package stores a node's chunks on disk. Chunks are written once, verified when they are read, and recovered
+ * after a crash. Start with {@link ChunkStore}, which {@link FileChunkStore} implements.
+ */
 @NullMarked
 package io.dbfs.cluster.chunk.store;
 

@@ -1,8 +1,8 @@
 package io.dbfs.cluster.contents.state;
 
 /**
- * The ids of a cluster's chunks. Mounts write to a cluster's mirror what they have begun to write to the cluster: the ids of the two must
- * differ. All clusters but mirrors, and those that have begun again, have range 0.
+ * The range of a cluster's chunk IDs. Mounts can continue a write at the mirror, so the two clusters must use different
+ * IDs. Only mirrors and recreated clusters have a range other than 0.
  */
 public final class ChunkIdRange {
     private static final int BITS = 48;

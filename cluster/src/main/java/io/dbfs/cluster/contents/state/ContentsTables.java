@@ -75,7 +75,7 @@ public final class ContentsTables {
     /** Abandoned chunks at or above the low watermark. */
     public static final KeySet<ChunkId> ABANDONED = new KeySet<>(21, CHUNK);
 
-    /** Of a mirror: how far it has copied. */
+    /** The copy progress of a mirror. */
     public static final Singleton<MirrorRecord> MIRROR = new Singleton<>(22, Codec.of(MirrorRecord.parser()));
 
     /** Versions of files that the other cluster of a mirror pair lacked, by their internal inode ID. */

@@ -77,7 +77,7 @@ public final class ContentsView implements AutoCloseable {
         return ContentsTables.CLUSTER.get(view).orElse(ContentsRecord.getDefaultInstance());
     }
 
-    /** Of the change log, see {@link ChangeLogReader}. */
+    /** Returns the pins of the change log; see {@link ChangeLogReader}. */
     public List<ChangePin> pins() {
         return ChangeLogReader.pins(live);
     }
@@ -345,7 +345,7 @@ public final class ContentsView implements AutoCloseable {
         return holders;
     }
 
-    /** Locks and waiting requests, by inode; at most so many. */
+    /** Lists up to {@code limit} locks and waiting requests, ordered by inode. */
     public List<ListedLock> listLocks(int limit) {
         List<ListedLock> listed = new ArrayList<>();
         ContentsTables.LOCKS.scan(view, (inode, locks) -> {

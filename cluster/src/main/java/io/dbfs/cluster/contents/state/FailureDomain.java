@@ -6,10 +6,10 @@ import java.util.Collection;
 import java.util.Locale;
 
 /**
- * What fails together with a node: its host, and above that its zone, such as a rack, a room or a site. Replicas of a chunk, and
- * voters, are placed in different zones if possible, and on different hosts.
+ * A node's failure domain: its host and its zone, such as a rack, a room or a site. Replicas and voters are placed in
+ * different zones and on different hosts if possible.
  *
- * @param zone empty: none was named; all such hosts are in one zone
+ * @param zone empty if none is configured; all such hosts form one zone
  */
 public record FailureDomain(String zone, String host) {
     /** A host in no named zone. */
@@ -24,7 +24,9 @@ public record FailureDomain(String zone, String host) {
         return new FailureDomain(node.getZone().toLowerCase(Locale.ROOT), host.toLowerCase(Locale.ROOT));
     }
 
-    /** How far it is apart from all of these: 2: in another zone, 1: on another host, 0: on one of their hosts. */
+    /**
+     * Returns the distance from all of these domains: 2 for another zone, 1 for another host, and 0 for a shared host.
+     */
     public int distance(Collection<FailureDomain> others) {
         if (others.stream().noneMatch(other -> other.zone.equals(zone))) {
             return 2;

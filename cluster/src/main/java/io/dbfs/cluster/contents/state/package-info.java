@@ -1,6 +1,7 @@
 /**
- * The tables of a cluster's contents: files, extents, chunk records, nodes and locks, read through a view and changed in a
- * transaction.
+ * This package defines the replicated tables of a cluster: files, extents, chunks, nodes and locks. Start with
+ * {@link ContentsTables}. Queries read them through {@link ContentsView}, and commands change them through
+ * {@link ContentsState}.
  */
 @NullMarked
 package io.dbfs.cluster.contents.state;
