@@ -6,7 +6,7 @@ import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.host.ProcessProbe;
 import java.util.Optional;
 
-/** What this process alone knows of itself, for the health checks. Thread-safe. */
+/** Collects the inputs of the health checks that only this process knows. Thread-safe. */
 record LocalHealthInputs(ProcessProbe process, DiskReserve disk, AuditLog audit, Optional<BackupWorker> backups) {
     SupernodeStatus.Builder addTo(SupernodeStatus.Builder status) {
         backups.ifPresent(worker -> status.setScheduledBackups(worker.status()));

@@ -22,7 +22,7 @@ final class Resources implements AutoCloseable {
         return resource;
     }
 
-    /** What this registers belongs to the metrics of the process. */
+    /** Adds a source of metrics for the process. */
     void measure(Consumer<Metrics> description) {
         measured.add(description);
     }

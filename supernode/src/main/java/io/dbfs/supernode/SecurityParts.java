@@ -39,9 +39,7 @@ final class SecurityParts {
     private final KeyRing storageKeys;
     private final EncryptionService encryption;
 
-    /**
-     * @param directory of the authority's files; empty: this process certifies nobody
-     */
+    /** @param directory contains the CA's files; empty if this process issues no certificates */
     SecurityParts(
             Supernode supernode,
             Optional<Path> directory,

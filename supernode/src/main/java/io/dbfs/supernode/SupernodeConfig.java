@@ -20,7 +20,7 @@ import java.util.Set;
  * @param dataDir directory for the state and the Raft log only
  * @param electionTimeout time without a message from the leader after which a follower starts an election
  * @param sessionLease session timeout of mounts
- * @param clusterDeadAfter for how long a cluster is silent before its mirror replaces it; empty: only by hand
+ * @param clusterDeadAfter how long a cluster is unreachable before its mirror replaces it; empty: only by hand
  * @param reserveBytes free disk space below which operations that grow the namespace are refused
  * @param leaseReads whether reads rely on the leader's lease, which assumes that clocks run at the same rate; otherwise each read
  *     contacts a majority

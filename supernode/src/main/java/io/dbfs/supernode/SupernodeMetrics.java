@@ -21,8 +21,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What the supernode knows of the system. Its leader alone shows it: nodes report to that one, and what all processes show would be added
- * up.
+ * The system-wide metrics. Only the leader exports them, because it receives the nodes' reports and because values from
+ * several processes would be summed.
  */
 final class SupernodeMetrics {
     private final SupernodeState state;

@@ -65,7 +65,7 @@ import org.slf4j.LoggerFactory;
 /** A running process of the supernode. Thread-safe. */
 public final class SupernodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SupernodeServer.class);
-    /** Of the Raft group. */
+    /** The ID of the Raft group. */
     public static final String GROUP_ID = GroupNames.SUPERNODE;
 
     private static final String STATE_FOLDER = "state";
@@ -152,8 +152,8 @@ public final class SupernodeServer implements AutoCloseable {
     }
 
     /**
-     * The process that a supernode began with may start with an empty disk after others have joined it. It must not begin a new supernode:
-     * nodes and mounts would take that for theirs.
+     * The initial process may restart with an empty disk after others have joined. It must not create a new supernode,
+     * which nodes and mounts would mistake for their own.
      */
     private static boolean hasLostItsData(
             SupernodeConfig config, DataDirectory directory, JRaftGroups groups, WireServer wire)
@@ -351,7 +351,7 @@ public final class SupernodeServer implements AutoCloseable {
         services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));
         resources.add(supernode);
-        // After the server: this process has its address by then.
+        // This starts after the server, so that the process's address is known.
         resources.add(new BackgroundWork(() -> {
             supernode.tick();
             certification.tick();
@@ -405,7 +405,7 @@ public final class SupernodeServer implements AutoCloseable {
                 .toList();
     }
 
-    /** Completes with a one-line reason when the process cannot continue; it should then end and may be restarted. */
+    /** Completes with a one-line reason when the process cannot continue. It should then exit and may be restarted. */
     public CompletableFuture<String> failed() {
         return failed.copy();
     }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long the supernode waits for those that are silent.
+ * The supernode's timeouts for unreachable peers.
  *
- * @param session for a mount, before its session ends
- * @param cluster for a cluster that has a mirror, before that replaces it; empty: until an administrator says so
+ * @param session the time after which a mount's session expires
+ * @param cluster the time after which a cluster fails over to its mirror; empty if failover is manual
  */
 record Timeouts(Duration session, Optional<Duration> cluster) {}

@@ -1,4 +1,7 @@
-/** The metadata service for names: its server process, configuration and background work. */
+/**
+ * This package configures and runs a process of the supernode, which is the metadata service. Start with
+ * {@link SupernodeServer}. {@link Supernode} connects the services and the background work of the subpackages.
+ */
 @NullMarked
 package io.dbfs.supernode;
 

@@ -17,15 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests if the system has an authority, and notes them in the audit log. What another process has to be asked for is noted
- * there. Unlike {@code AuditedCalls}, it records repeated calls too. Thread-safe.
+ * Answers requests if the system has a CA, and records them in the audit log. A redirected request is recorded by the
+ * process that serves it. Unlike {@code AuditedCalls}, this class also records repeated calls. Thread-safe.
  */
 public record AuditedReplies(SupernodeState state, SystemAuthority authority, AuditLog audit) {
 
-    /** Begins what a request asks for. */
+    /** The asynchronous work of a request. */
     @FunctionalInterface
     public interface Work<R> {
-        /** Begins it for a caller; null: one that has shown no certificate. */
+        /** Starts the work. The caller is null if it presented no certificate. */
         CompletableFuture<R> begin(@Nullable PeerIdentity caller);
     }
 

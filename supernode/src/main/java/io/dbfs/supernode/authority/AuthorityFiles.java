@@ -17,13 +17,13 @@ import java.util.Optional;
  * The authority's files of a supernode process, in the directory of its certificate:
  *
  * <ul>
- *   <li>{@code group.key} opens the private keys in the replicated state. All processes of the group have the same; one that has lost
- *       it gets a copy from another.
- *   <li>{@code ca.key} and the first certificate of {@code ca.crt} are a new authority. The leader takes it into the state, where it
- *       issues from then on; then {@code ca.key} is deleted. A new system begins so. In a group that runs, every process gets the same
- *       files, as any of them may lead. When every copy of {@code group.key} is lost, this is also the way out: {@link #found} makes a
- *       new authority, and then everybody has to join again.
- *   <li>{@code issued.crt} has the certificates that the new authority has issued before.
+ *   <li>{@code group.key} decrypts the private keys in the replicated state. All processes share it, so a lost key can be
+ *       copied from another process.
+ *   <li>{@code ca.key} and the first certificate of {@code ca.crt} form a pending CA. The leader imports it into the state
+ *       as the issuing CA, and {@code ca.key} is then deleted. This is how a new system is initialized. In a running group,
+ *       every process gets the same files, because any of them may lead. If all copies of {@code group.key} are lost,
+ *       {@link #found} creates a new CA, and all members must join again.
+ *   <li>{@code issued.crt} contains the certificates that the pending CA has already issued.
  * </ul>
  *
  * Not thread-safe.
@@ -63,7 +63,7 @@ public final class AuthorityFiles {
         DurableFiles.delete(directory.resolve(AUTHORITY_KEY));
         DurableFiles.write(directory.resolve(ISSUED), Pem.of(issued));
         DurableFiles.write(directory.resolve(AUTHORITY), Pem.of(List.of(authority.certificate())));
-        // The last: with it the authority is complete.
+        // The key is written last, because it marks the CA as complete.
         DurableFiles.writeSecret(directory.resolve(AUTHORITY_KEY), Pem.of(authority.key()));
     }
 
@@ -119,7 +119,7 @@ public final class AuthorityFiles {
         return Files.exists(directory.resolve(AUTHORITY_KEY));
     }
 
-    /** The state has the authority now. */
+    /** Deletes the pending CA once it is in the replicated state. */
     void deleteFounded() throws IOException {
         Files.deleteIfExists(directory.resolve(AUTHORITY_KEY));
         Files.deleteIfExists(directory.resolve(ISSUED));

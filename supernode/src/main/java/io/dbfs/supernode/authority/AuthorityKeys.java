@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens the authorities' private keys in the state with this process's group key. Thread-safe. */
 public final class AuthorityKeys {
     private final Optional<AuthorityFiles> files;
-    /** Those that were opened, by the hash of their public key. */
+    /** The decrypted CAs, by the hash of their public key. */
     private final Map<ByteString, CertificateAuthority> opened = new ConcurrentHashMap<>();
 
     private @Nullable GroupKey groupKey;
@@ -83,7 +83,7 @@ public final class AuthorityKeys {
         }
     }
 
-    /** An authority as the state has it. */
+    /** Returns a CA's record for the state, with its private key encrypted. */
     AuthorityRecord.Builder seal(CertificateAuthority authority) {
         ByteString hash = SystemAuthority.keyHash(authority.certificate().getPublicKey());
         return AuthorityRecord.newBuilder()

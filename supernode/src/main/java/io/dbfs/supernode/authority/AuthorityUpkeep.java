@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's work on the authority: takes a new one from its files into the state, replaces it before it expires, removes
- * what has expired, and renews the keys of capabilities. {@link #tick} is called by one thread.
+ * Maintains the CA on the leader: imports a new one from its files, rotates it before it expires, removes expired
+ * records, and rotates capability keys. {@link #tick} is called by one thread.
  */
 public final class AuthorityUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(AuthorityUpkeep.class);
@@ -159,7 +159,7 @@ public final class AuthorityUpkeep {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Returns whether there is anything. */
+    /** Returns whether any expired record was found. */
     private boolean findExpired(SecurityReader security, Retention retention, RemoveExpiredCommand.Builder command) {
         security.tokens().stream()
                 .filter(retention::isOver)

@@ -43,15 +43,15 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * A key that certifies who belongs to a system, and its certificate by itself. Keys are on P-256, signatures are ECDSA with SHA-256.
- * Immutable.
+ * The key and self-signed certificate of a certificate authority (CA), which certifies the members of a system. Keys
+ * use P-256, and signatures use ECDSA with SHA-256. Immutable.
  */
 public final class CertificateAuthority {
-    /** Of the certificates it issues. They are to be renewed at two thirds of it. */
+    /** The lifetime of issued certificates. They should be renewed after two thirds of it. */
     public static final Duration LIFETIME = Duration.ofDays(90);
 
     private static final Duration OWN_LIFETIME = Duration.ofDays(3650);
-    /** Certificates begin earlier by this: the clocks of hosts need not agree. */
+    /** Certificates are backdated by this much to tolerate clock skew. */
     private static final Duration BACKDATED = Duration.ofDays(1);
 
     /** RFC 5280, 4.1.2.5. */
@@ -61,8 +61,8 @@ public final class CertificateAuthority {
     private static final int RANDOM_SERIAL_BYTES = 16;
 
     /**
-     * A host name in the certificate of each process that serves files, whatever its host: other languages' TLS compares names, and
-     * clients have it compare this one.
+     * The host name in every gateway's certificate. The TLS libraries of other languages verify host names, so clients
+     * configure them to expect this one.
      */
     private static final String GATEWAY_NAME = "gateway.dbfs";
 
@@ -112,7 +112,7 @@ public final class CertificateAuthority {
                 sign(name, keys.getPublic(), keys.getPrivate(), self, authorityUsage()), keys.getPrivate());
     }
 
-    /** Its certificate by itself, which others trust. */
+    /** Returns the self-signed certificate that members trust. */
     public X509Certificate certificate() {
         return certificate;
     }
@@ -190,7 +190,9 @@ public final class CertificateAuthority {
                 : Stream.of(exact, new GeneralName(GeneralName.dNSName, "*." + host));
     }
 
-    /** Certifies another authority of the system, for those who know only this one, however long they have been absent. */
+    /**
+     * Cross-signs another CA of the system for members that only trust this one, however long they have been offline.
+     */
     X509Certificate certify(CertificateAuthority successor) {
         X509Certificate other = successor.certificate;
         Subject subject = new Subject(

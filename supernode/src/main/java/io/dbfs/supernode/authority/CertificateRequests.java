@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Gives certificates, takes them back and lists them. Thread-safe. Requests that make no sense throw EINVAL. */
+/** Issues, revokes and lists certificates. Invalid requests fail with EINVAL. Thread-safe. */
 final class CertificateRequests {
     private static final int PAGE = 1000;
 
@@ -78,7 +78,7 @@ final class CertificateRequests {
                         .thenApply(issued -> new Joined(issued, token.getSupernodesUsed() < token.getSupernodeUses())));
     }
 
-    /** Certifies somebody again. */
+    /** Renews a member's certificate. */
     CompletableFuture<Issued> renew(PeerIdentity holder, ByteString publicKey) {
         PublicKey key = Der.publicKey(publicKey);
         return authority.certify(

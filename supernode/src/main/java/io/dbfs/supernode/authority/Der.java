@@ -15,7 +15,7 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 
-/** Certificates and keys as messages and the state have them. */
+/** Converts certificates and keys to and from the DER encoding used in messages and the state. */
 final class Der {
     /** A key on P-256 has 91 bytes. */
     private static final int KEY_BYTES_MAX = 91;
@@ -43,7 +43,7 @@ final class Der {
         }
     }
 
-    /** The public key of somebody who wants a certificate; EINVAL if it is none on P-256. */
+    /** Parses the public key of a certificate request; fails with EINVAL unless it is a P-256 key. */
     static PublicKey publicKey(ByteString encoded) {
         if (encoded.size() <= KEY_BYTES_MAX) {
             try {

@@ -5,8 +5,8 @@ import io.dbfs.common.security.SecretBox;
 import java.util.Optional;
 
 /**
- * The key that encrypts the authorities' private keys in the replicated state (AES-256-GCM). Every supernode process has it in a file
- * of its own, so that a copy of the state or the log alone certifies nobody. Immutable.
+ * The key that encrypts the CAs' private keys in the replicated state (AES-256-GCM). Every supernode process stores it
+ * in a separate file, so a copy of the state or the log is not enough to issue certificates. Immutable.
  */
 final class GroupKey {
     static final int BYTES = SecretBox.KEY_BYTES;

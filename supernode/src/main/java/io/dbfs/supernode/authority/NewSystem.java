@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Begins a system: an authority, and certificates for its first hosts. */
+/** Initializes a system by creating a CA and the certificates of its first hosts. */
 public final class NewSystem {
     private NewSystem() {}
 

@@ -86,7 +86,10 @@ public final class ProvisionalCertificate {
         }
     }
 
-    /** Without a leader, a restarted replica has only the state of its last snapshot, and a new one has none for a minute. */
+    /**
+     * Without a leader, a restarted replica has only the state of its last Raft snapshot, and a new one has none for a
+     * minute.
+     */
     private void storeAuthority() {
         CompletableFuture<Void> unused = state.snapshot().whenComplete((done, failure) -> {
             if (failure != null) {

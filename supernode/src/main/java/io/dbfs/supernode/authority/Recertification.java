@@ -45,7 +45,7 @@ final class Recertification {
         this.certificates = certificates;
     }
 
-    /** What a caller claims to be. */
+    /** The identity that a caller claims. */
     record Claim(X509Certificate certificate, PeerIdentity identity) {
         /**
          * Reads a request and checks its signature.
@@ -135,8 +135,8 @@ final class Recertification {
     }
 
     /**
-     * Below feature level 2 the state machine does not renew expired certificates, and the upgrade cannot be finalized while
-     * members are locked out. The member therefore joins again, with a token whose secret nobody knows.
+     * Below feature level 2 the state machine does not renew expired certificates, and the upgrade cannot be finalized
+     * while members are locked out. The member therefore joins again, with a token whose secret is never disclosed.
      */
     private CompletableFuture<Issued> rejoin(PublicKey key, CertificateRecord newest) {
         ByteString secretHash =

@@ -6,7 +6,7 @@ import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import java.util.HexFormat;
 
-/** Refuses requests that make no sense, with EINVAL. */
+/** Rejects invalid requests with EINVAL. */
 public final class RequestChecks {
     private static final int SHOWN_MAX = 100;
     private static final long LIFETIME_SECONDS_MAX = 366L * 24 * 3600;
@@ -19,7 +19,7 @@ public final class RequestChecks {
                 .orElseThrow(() -> invalid("role: " + text, "supernode, node, mount, gateway, client or admin"));
     }
 
-    /** Returns if somebody can have this name. */
+    /** Fails unless the name is valid for an identity. */
     public static void requireName(String name) {
         require(PeerIdentity.isName(name), "name: " + name, "1 to 63 letters, digits, '.', '_' and '-'");
     }

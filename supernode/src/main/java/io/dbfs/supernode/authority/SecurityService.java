@@ -39,8 +39,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the certificate authority over gRPC, and writes the audit log. Who may call what is decided before. No method blocks but for
- * signatures, of less than a millisecond.
+ * Serves the certificate authority over gRPC and writes the audit log. Calls are authorized before they arrive here.
+ * Methods only block for signing, which takes less than a millisecond.
  */
 public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     private final SupernodeState state;

@@ -36,7 +36,7 @@ import java.util.function.Function;
  * the system runs without security.
  */
 public final class SystemAuthority {
-    /** Earlier authorities are trusted for longer than their certificates last, by this. */
+    /** Earlier CAs remain trusted for this long after their certificates have expired. */
     private static final Duration CLOCK_SKEW_MARGIN = Duration.ofDays(1);
 
     private final SupernodeState state;
@@ -51,10 +51,10 @@ public final class SystemAuthority {
         this.clock = clock;
     }
 
-    /** A new certificate as its owner presents it, and whom it may trust. */
+    /** A new certificate chain, with the trust information for its owner. */
     public record Issued(PeerIdentity identity, List<ByteString> chain, Trust trust) {}
 
-    /** When a certificate ends that is issued now, in seconds since the epoch. */
+    /** Returns when a certificate that is issued now expires, in seconds since the epoch. */
     long expiry() {
         return clock.instant().plus(CertificateAuthority.LIFETIME).getEpochSecond();
     }
@@ -64,10 +64,10 @@ public final class SystemAuthority {
         return clock.instant().getEpochSecond();
     }
 
-    /** Has the state machine decide a command that certifies, and signs what it has allowed. */
+    /** Proposes a command that requests a certificate, and signs the certificate if the state machine accepts it. */
     CompletableFuture<Issued> certify(PublicKey holder, SecurityCommand.Builder command) {
         return authorities()
-                // First, so that no use of a token is taken by a process that cannot sign.
+                // Open the key first, so that a process that cannot sign does not consume a use of the token.
                 .thenApply(authorities -> keys.open(authorities.getAuthorities(0)))
                 .thenCompose(ready -> state.security(command))
                 .thenCompose(allowed -> read(security -> sign(holder, allowed.getCertificate(), security)));
@@ -89,7 +89,10 @@ public final class SystemAuthority {
         return new Issued(identity, chain, trust(security));
     }
 
-    /** From the authority that issues to the oldest: each certified by the one before it, and the last by itself. */
+    /**
+     * Returns the chain from the issuing CA to the oldest. Each is signed by its predecessor, and the oldest is
+     * self-signed.
+     */
     static List<ByteString> path(SecurityRecord authorities) {
         List<ByteString> path = new ArrayList<>();
         for (int i = 0; i < authorities.getAuthoritiesCount(); i++) {
@@ -104,7 +107,7 @@ public final class SystemAuthority {
         return path;
     }
 
-    /** The authorities, the one that issues first. */
+    /** Returns the CAs, with the issuing one first. */
     CompletableFuture<SecurityRecord> authorities() {
         return read(this::require);
     }
@@ -120,7 +123,7 @@ public final class SystemAuthority {
                                 "this system runs without security: it has no CA to issue certificates"));
     }
 
-    /** Whom to trust now. */
+    /** Returns the current trust information. */
     public CompletableFuture<Trust> trust() {
         return read(this::trust);
     }
@@ -161,7 +164,7 @@ public final class SystemAuthority {
                 .build();
     }
 
-    /** Makes a new authority, which issues from now on; EBUSY. */
+    /** Creates a new issuing CA; may fail with EBUSY. */
     CompletableFuture<Trust> rotate() {
         return authorities().thenCompose(this::rotate);
     }
@@ -226,12 +229,12 @@ public final class SystemAuthority {
                 .build();
     }
 
-    /** A public key as the state knows it. */
+    /** Returns the hash that identifies a public key in the state. */
     static ByteString keyHash(PublicKey key) {
         return ByteString.copyFrom(Sha256.of(key.getEncoded()));
     }
 
-    /** Says whether processes without certificates are served; returns whom to trust then. */
+    /** Sets whether processes without certificates are served, and returns the new trust information. */
     CompletableFuture<Trust> allowPlain(boolean allowed) {
         return state.security(SecurityCommand.newBuilder()
                         .setAllowPlain(AllowPlainCommand.newBuilder().setAllowed(allowed)))
@@ -243,12 +246,12 @@ public final class SystemAuthority {
         return state.featureLevel();
     }
 
-    /** Applies a command that certifies nobody. */
+    /** Applies a command that issues no certificate. */
     CompletableFuture<SecurityOutcome> apply(SecurityCommand.Builder command) {
         return state.security(command);
     }
 
-    /** Reads what includes everything acknowledged before. */
+    /** Reads a state that includes all acknowledged changes. */
     <R> CompletableFuture<R> read(Function<SecurityReader, R> question) {
         return state.read(names -> question.apply(names.security()));
     }

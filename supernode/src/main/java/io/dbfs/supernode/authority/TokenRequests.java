@@ -49,7 +49,9 @@ public final class TokenRequests {
         return servers.get();
     }
 
-    /** The hash of a token's secret, which alone is stored: the secret has too many random bits for anybody to try. */
+    /**
+     * Hashes a token's secret. Only the hash is stored, and the secret has too much entropy for a brute-force search.
+     */
     static ByteString secretHash(String secret) {
         return ByteString.copyFrom(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
     }
@@ -152,13 +154,13 @@ public final class TokenRequests {
         return id == 0 ? "" : HexFormat.of().toHexDigits(id);
     }
 
-    /** Ends a token; ENOENT. */
+    /** Revokes a token; fails with ENOENT if it does not exist. */
     CompletableFuture<SecurityOutcome> revoke(String id) {
         return authority.apply(SecurityCommand.newBuilder()
                 .setRemoveToken(RemoveTokenCommand.newBuilder().setId(RequestChecks.tokenId(id))));
     }
 
-    /** All that have not expired. */
+    /** Lists the unexpired tokens. */
     CompletableFuture<List<TokenInfo>> list() {
         return authority.read(security -> {
             authority.require(security);

@@ -24,13 +24,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Adds, removes and lists users of the file services, and makes their tokens. Thread-safe. Requests that make no sense throw EINVAL. */
+/**
+ * Adds, removes and lists users of the file services, and creates their tokens. Invalid requests fail with EINVAL.
+ * Thread-safe.
+ */
 final class UserRequests {
     /** A user with all its groups and tokens has some 5 KiB. */
     private static final int PAGE = 500;
 
     private static final int GROUPS_MAX = 256;
-    /** What chown(2) takes for "leave it as it is". */
+    /** The ID that means "unchanged" to chown(2). */
     private static final int NO_ID = -1;
 
     private static final long DEFAULT_LIFETIME_SECONDS = Duration.ofDays(90).toSeconds();
@@ -82,7 +85,7 @@ final class UserRequests {
     }
 
     private ListUsersReply page(SecurityReader security, ListUsersRequest request) {
-        // 0 is for those who have no list.
+        // Version 0 is reserved for callers that have no list yet.
         long version = security.userList().getVersion() + 1;
         ListUsersReply.Builder page =
                 ListUsersReply.newBuilder().setVersion(version).setEncryptedAtRest(isEncrypted.test(security));
@@ -126,7 +129,7 @@ final class UserRequests {
         });
     }
 
-    /** Ends a token; ENOENT. */
+    /** Revokes a token; fails with ENOENT if it does not exist. */
     CompletableFuture<SecurityOutcome> revokeToken(String name, String id) {
         RequestChecks.requireName(name);
         return authority.apply(SecurityCommand.newBuilder()

@@ -25,7 +25,10 @@ import io.dbfs.support.audit.AuditLog;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 
-/** Serves the users of the file services over gRPC, and writes the audit log. Who may call what is decided before. No method blocks. */
+/**
+ * Serves the users of the file services over gRPC and writes the audit log. Calls are authorized before they arrive
+ * here. No method blocks.
+ */
 public final class UsersService extends UsersGrpc.UsersImplBase {
     private final SupernodeState state;
     private final UserRequests users;

@@ -1,4 +1,8 @@
-/** The supernode as the system's certificate authority: its keys, what it issues, who joins, and the audit log. */
+/**
+ * This package implements the system's certificate authority (CA) and manages tokens, users and S3 keys. Start with
+ * {@link SystemAuthority}. {@link SecurityService} and {@link UsersService} serve the requests, and {@link NewSystem}
+ * creates the first CA.
+ */
 @NullMarked
 package io.dbfs.supernode.authority;
 

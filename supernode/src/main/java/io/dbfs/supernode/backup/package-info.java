@@ -1,4 +1,7 @@
-/** Scheduled metadata backups. Each supernode process keeps its own on its own disk, so they need no coordination. */
+/**
+ * This package creates scheduled metadata backups. Each supernode process stores backups on its own disk, so no
+ * coordination is needed. Start with {@link BackupWorker}.
+ */
 @NullMarked
 package io.dbfs.supernode.backup;
 

@@ -79,7 +79,9 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
                         client);
     }
 
-    /** Not without a certificate, even if the system serves callers that have none: the keys would travel in clear. */
+    /**
+     * Requires a certificate even if the system allows plain connections, because the keys would be sent unencrypted.
+     */
     private GetCapabilityKeysReply keys(NamesReader names, @Nullable PeerIdentity caller) {
         if (caller == null || caller.role() != Role.NODE) {
             throw new FsException(Errno.EACCES, "capability keys are for storage nodes with a certificate");

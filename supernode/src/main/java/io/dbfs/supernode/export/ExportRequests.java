@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, lists and removes exports. Thread-safe. Requests that make no sense throw EINVAL. */
+/** Creates, lists and removes exports. Invalid requests fail with EINVAL. Thread-safe. */
 final class ExportRequests {
     private static final byte SEPARATOR = '/';
     private static final int RANGES_MAX = 100;

@@ -17,7 +17,9 @@ import io.dbfs.rpc.HostPort;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a caller that is limited to an export may see and do, by one state. Used while the state is being read. */
+/**
+ * The access rights of a caller that is limited to an export. An instance is only valid while its state is being read.
+ */
 public final class ExportScope {
     private final NamesReader names;
     private final PeerIdentity caller;
@@ -36,7 +38,7 @@ public final class ExportScope {
         this.shippedTree = new ExportTree(names.observed(inode -> {}), root);
     }
 
-    /** Who makes the current call, if it is limited to an export; otherwise empty, and nothing has to be checked. */
+    /** Returns the current caller if it is limited to an export. Other callers need no checks. */
     public static Optional<Holder> holder() {
         PeerIdentity caller = Callers.IDENTITY.get();
         return caller != null && caller.isLimited()
@@ -51,9 +53,9 @@ public final class ExportScope {
      */
     public record Holder(PeerIdentity identity, @Nullable String address) {
         /**
-         * What it may do.
+         * Returns the caller's scope in a state.
          *
-         * @throws FsException EACCES if the export was removed, or is not for its address
+         * @throws FsException EACCES if the export was removed or does not allow the caller's address
          */
         public ExportScope in(NamesReader names) {
             ExportRecord export = names.security()
@@ -77,7 +79,7 @@ public final class ExportScope {
         }
     }
 
-    /** What its mount gets as the whole tree. */
+    /** Returns the export as its mount sees it. */
     public ExportView view() {
         return ExportView.newBuilder()
                 .setRoot(export.getRoot())
@@ -85,7 +87,6 @@ public final class ExportScope {
                 .build();
     }
 
-    /** What is allowed within. */
     ExportRules rules() {
         return export.getRules();
     }
@@ -96,7 +97,10 @@ public final class ExportScope {
         return shippedTree.contains(inode) && tree.contains(inode);
     }
 
-    /** What the mount may do with a file's contents: as much as any user that it may have, because the mount alone tells them apart. */
+    /**
+     * Returns the mount's right to a file's contents. It is the widest right of any possible user, because only the
+     * mount can distinguish its users.
+     */
     FileRight right(InodeId file) {
         if (!contains(file)) {
             return FileRight.NONE;
@@ -121,8 +125,8 @@ public final class ExportScope {
     }
 
     /**
-     * Fails with EACCES if a session is another caller's, or will be. One that has ended is nobody's: its mount may not know yet. 0
-     * stands for none.
+     * Fails with EACCES if a session belongs to another caller or does not exist yet. An ended session is accepted,
+     * because its mount may not know yet. 0 means no session.
      */
     public void requireSession(long session) {
         if (session == 0) {
@@ -138,8 +142,8 @@ public final class ExportScope {
     }
 
     /**
-     * The users that a mount may have, which depends on how its export squashes them. Owners may use their files whatever the mode says, as
-     * with NFS: they may have opened them before it changed. By one state.
+     * The users that a mount may act as after its export has squashed them, based on one state. As with NFS, owners may
+     * use their files regardless of the mode, because they may have opened them before it changed.
      */
     private static final class SquashedUsers {
         private static final int ROOT = 0;
@@ -167,7 +171,7 @@ public final class ExportScope {
             Inode inode = names.inode(file).orElseThrow(() -> new FsException(Errno.ENOENT));
             return switch (rules.getSquash()) {
                 case SQUASH_NONE, UNRECOGNIZED -> true;
-                // Everybody but root. A list has its widest permissions where the group's are.
+                // Any user except root is possible. With an ACL, the group bits hold its widest permissions.
                 case SQUASH_ROOT ->
                     inode.getUid() != ROOT || ((inode.getMode() | inode.getMode() >> GROUP_SHIFT) & wanted) != 0;
                 case SQUASH_ALL ->

@@ -8,7 +8,7 @@ import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.supernode.authority.SharedSecrets;
 
-/** Signs what a mount that is limited to an export may do with files, by one state. */
+/** Signs file capabilities for a mount that is limited to an export, based on one state. */
 final class ExportSigner {
     private final ExportScope scope;
     private final CapabilityKeys keys;

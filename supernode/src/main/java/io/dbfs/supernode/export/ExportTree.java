@@ -7,7 +7,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.OrphanRecord;
 
-/** Decides what is below a directory, by one state. Each step up costs one read of an inode, which is cached. */
+/** Decides whether inodes are below a directory in one state. Each step up costs one cached inode read. */
 final class ExportTree {
     /** Names of one file that are looked at: with more hard links, one that is below the directory may be missed. */
     private static final int NAMES_MAX = 100;

@@ -54,7 +54,7 @@ public final class ExportedChange {
                 || (rules.getSquash() == Squash.SQUASH_ROOT && caller.getUid() == 0);
     }
 
-    /** Times of what was read; other inodes are left out. */
+    /** Restricts an atime update to the inodes within the export. */
     private static NameOperation touch(ExportScope scope, NameOperation operation) {
         List<TouchInodesOperation.Access> within = scope.rules().getReadOnly()
                 ? List.of()
@@ -75,7 +75,7 @@ public final class ExportedChange {
         return operation.hasRename()
                 && !rename.getExchange()
                 && !rename.getNoReplace()
-                // Without it, this is a retry: the new name is the file that was renamed.
+                // If the source is missing, this is a retry, and the new name already refers to the renamed file.
                 && names.entry(InodeId.of(rename.getParent()), rename.getName()).isPresent()
                 && names.entry(InodeId.of(rename.getNewParent()), rename.getNewName())
                         .isPresent();

@@ -1,6 +1,6 @@
 package io.dbfs.supernode.export;
 
-/** What a mount that is limited to an export may do with a file. */
+/** The access to a file that an export grants a mount. */
 enum FileRight {
     /** Nothing: the file is not in the export. */
     NONE,

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that this process was removed from the group. The others send it nothing from then on, the message that it was removed
- * included: while it hears no leader, it asks them. Thread-safe, but for {@link #tick}.
+ * Detects that this process was removed from the group. A removed process receives no messages, not even about its
+ * removal, so it polls the others while it has no leader. Thread-safe, except for {@link #tick}.
  */
 public final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     /** Longer than most elections. */
     private static final long LEADERLESS_MILLIS = 3_000;
-    /** Clients that know this process alone are sent to the present leader. */
+    /** The poll interval, which lets this process redirect clients to the current leader. */
     private static final int POLL_INTERVAL_TICKS = 5;
 
     private final Supplier<String> self;

@@ -8,7 +8,7 @@ import io.dbfs.rpc.ReplyFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Asks by gRPC. */
+/** Queries other supernode processes over gRPC. */
 public final class GrpcMemberQuery implements MemberQuery {
     private static final long DEADLINE_SECONDS = 3;
 

@@ -26,9 +26,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats requests that directory leases were in the way of, after recalling these. Thread-safe; never blocks. */
+/**
+ * Recalls the directory leases that conflict with a request, and then retries the request. Thread-safe; never blocks.
+ */
 final class LeaseWaits {
-    /** Then the request is refused with EAGAIN, before its client takes this process for dead. */
+    /** After this time, the request fails with EAGAIN, before its client considers this process dead. */
     private static final long WAIT_MILLIS = 3_500;
 
     private final ReplicatedGroup group;
@@ -52,7 +54,7 @@ final class LeaseWaits {
         recalls = new LeaseRecalls(nanoTime);
     }
 
-    /** Of the current term. */
+    /** Returns the recalls of the current term. */
     synchronized LeaseRecalls recalls() {
         long now = group.leadership().term();
         if (term != now) {
@@ -122,7 +124,7 @@ final class LeaseWaits {
                 .thenApply(done -> missing.stream().map(SessionId::new).toList());
     }
 
-    /** Lets requests go on whose leases are free now. */
+    /** Resumes the requests whose leases have been returned. */
     void update() {
         if (!recalls().isRecalling()) {
             // A view would wait for the last commit to be written to the store.
@@ -133,7 +135,7 @@ final class LeaseWaits {
         }
     }
 
-    /** Answers a question, unless that takes something that another session holds. */
+    /** Runs a query, unless it needs a lease that another session holds. */
     static <R> R answer(NamesReader names, long session, Function<NamesReader, R> question) {
         if (names.namespace().getJournals() == 0) {
             return question.apply(names);

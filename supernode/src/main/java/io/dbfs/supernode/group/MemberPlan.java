@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses who votes: an odd number of processes, at most five, so that no vote is without use. With two, the second one only learns:
- * if both voted, the failure of either would stop the supernode.
+ * Chooses the voters: an odd number of processes, at most five, since an even number adds no fault tolerance. With two
+ * processes, the second is a learner, because with two voters the failure of either would stop the supernode.
  */
 final class MemberPlan {
     static final int VOTERS_MAX = 5;

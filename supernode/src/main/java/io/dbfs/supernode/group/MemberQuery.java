@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 /** Asks other supernode processes. Thread-safe; does not block. */
 @FunctionalInterface
 public interface MemberQuery {
-    /** What the process with this API address says of the system; fails if it does not answer within seconds. */
+    /** Requests the system status from the process at this API address; fails if it does not respond within seconds. */
     CompletableFuture<GetStatusReply> status(String apiAddress);
 
-    /** What it says of itself. A release without feature levels leaves the level out: 0, the first one. */
+    /** Requests a process's own status. A release without feature levels omits the level, which then reads as 0. */
     default CompletableFuture<SupernodeStatus> ask(String apiAddress) {
         return status(apiAddress)
                 .thenApply(reply -> reply.getSupernodesList().stream()

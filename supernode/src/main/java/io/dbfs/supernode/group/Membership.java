@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds processes to the supernode's group and removes them. The state says which processes are wanted; on the leader {@link #tick}
- * brings the group there, as {@link MemberPlan} says, one change at a time. Thread-safe, but for {@link #tick}.
+ * Adds and removes members of the supernode's group. The state lists the desired members, and the leader's
+ * {@link #tick} applies the changes from {@link MemberPlan} one at a time. Thread-safe, except for {@link #tick}.
  */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-    /** Mounts and nodes ask at least every 2 s, and so know the other processes before one goes. */
+    /** Mounts and nodes poll at least every 2 s, so they learn of the other processes before one is removed. */
     private static final Duration KNOWN_AFTER = Duration.ofSeconds(5);
 
     private final SupernodeState state;
@@ -40,7 +40,7 @@ public final class Membership {
     private final MemberQuery query;
     private final LongSupplier nanoTime;
 
-    /** What the last tick began. */
+    /** The change that the last tick started. */
     private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
 
     private Set<String> listed = Set.of();
@@ -86,8 +86,8 @@ public final class Membership {
     }
 
     /**
-     * Adds a process; completes with whether it was one before. Fails with ENOTCONN if it does not answer, and with EINVAL if it
-     * cannot be added.
+     * Adds a process and completes with whether it was already a member. Fails with ENOTCONN if it does not respond,
+     * and with EINVAL if it cannot be added.
      */
     public CompletableFuture<Boolean> add(String address) {
         return wanted().thenCompose(all -> {
@@ -128,8 +128,8 @@ public final class Membership {
     }
 
     /**
-     * Removes a process; completes with whether it is out. Fails with EBUSY if it is the last one, or if no majority of the others
-     * would run.
+     * Removes a process and completes with whether the removal has finished. Fails with EBUSY if it is the last one or
+     * the others would lack quorum.
      */
     public CompletableFuture<Boolean> remove(String address) {
         return wanted().thenCompose(all -> {
@@ -200,7 +200,7 @@ public final class Membership {
                 ChangeSupernodesCommand.newBuilder().addPut(record).build());
     }
 
-    /** Raft addresses of those that answer and take part, this process among them. */
+    /** Returns the Raft addresses of the participating processes that respond, including this one. */
     private CompletableFuture<Set<String>> running(List<SupernodeRecord> supernodes) {
         Set<String> running = ConcurrentHashMap.newKeySet();
         running.add(leader());
@@ -232,7 +232,7 @@ public final class Membership {
         change = next(state.readHere(NamesReader::supernodes)).exceptionally(failure -> {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             if (!(cause instanceof NotLeaderException)) {
-                // Otherwise the next leader goes on.
+                // Otherwise the next leader continues the change.
                 LOG.warn("a supernode membership change failed and will be retried: {}", cause.getMessage());
             }
             return null;

@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Makes this process the whole supernode after a majority was lost for good. Thread-safe. */
+/** Makes this process the only member of the supernode after quorum is permanently lost. Thread-safe. */
 public final class Promotion {
-    /** Many times what an election takes that nobody else takes part in. */
+    /** A generous timeout for a one-member election. */
     private static final long ELECTION_SECONDS = 30;
 
     private final SupernodeState supernodeState;
@@ -41,8 +41,9 @@ public final class Promotion {
     }
 
     /**
-     * Completes when this process leads alone. Fails with EBUSY while the supernode has a leader, or while another process answers: its
-     * acknowledged changes would be lost, and it would go on by itself.
+     * Completes when this process is the only member and leads. Fails with EBUSY if the supernode has a leader or
+     * another process responds, because that process would keep running separately and its acknowledged changes would
+     * be lost.
      */
     public CompletableFuture<PromoteSupernodeReply> run() {
         List<SupernodeRecord> lost = others.get();
@@ -73,7 +74,10 @@ public final class Promotion {
         });
     }
 
-    /** Whether the lost processes are about to be forgotten: until then nobody may bring the group to what the state says. */
+    /**
+     * Whether a promotion is in progress. Membership changes must wait until it has removed the lost processes from the
+     * state.
+     */
     public boolean isRunning() {
         return running;
     }
@@ -119,7 +123,7 @@ public final class Promotion {
         return leads.orTimeout(ELECTION_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Or they would be added again. */
+    /** Removes the lost processes from the state, so that they are not added again. */
     private CompletableFuture<Void> forget(List<SupernodeRecord> lost) {
         return supernodeState.changeSupernodes(ChangeSupernodesCommand.newBuilder()
                 .addAllForget(lost.stream().map(SupernodeRecord::getRaftAddress).toList())

@@ -84,7 +84,7 @@ public final class SupernodeState {
     private volatile boolean unrecordedRollback;
     private final Replies replies;
     private final io.dbfs.proto.Caller rootOwner;
-    /** A range is this process's for ever, whoever leads meanwhile. */
+    /** A reserved range remains valid for this process across changes of leadership. */
     private final ReservedIds inodeIds = new ReservedIds(INODE_RANGE, this::reserveInodes);
 
     /**
@@ -178,7 +178,7 @@ public final class SupernodeState {
                         })));
     }
 
-    /** What this process knows about leases as the leader of the current term. */
+    /** Returns the leader's lease recalls for the current term. */
     public LeaseRecalls recalls() {
         return leases.recalls();
     }
@@ -435,7 +435,10 @@ public final class SupernodeState {
         return leasesSuspended;
     }
 
-    /** Completes when the state has all that mounts have done under leases so far, except those that are silent or take seconds. */
+    /**
+     * Completes when the state includes all changes made under leases so far, except those of mounts that are
+     * unreachable or take seconds to flush.
+     */
     public CompletableFuture<Void> awaitJournals() {
         return read(names -> names.leases().journals()).thenCompose(leases::barrier);
     }

@@ -14,16 +14,16 @@ import java.util.function.Function;
 final class ActivityTotals<K> {
     private final Map<K, Sum> sums = new HashMap<>();
 
-    /** What happens in each second. */
+    /** The rates per second of one subject. */
     private static final class Sum {
         private double operations;
         private double bytes;
         private double readBytes;
         private double writtenBytes;
 
-        /** Whether any report has told reads from writes. */
+        /** Whether any report has distinguished reads from writes. */
         private boolean hasDirections;
-        /** That all of its operations take together. */
+        /** The total duration of all operations. */
         private double micros;
 
         private ActivityRow row(String subject) {

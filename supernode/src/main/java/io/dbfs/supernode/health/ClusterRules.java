@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Of clusters and their chunks. */
+/** Health rules for clusters and their chunks. */
 final class ClusterRules {
     private ClusterRules() {}
 

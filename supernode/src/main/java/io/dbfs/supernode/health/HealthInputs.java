@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the leader knows of the system at one moment.
+ * The leader's view of the system at one moment.
  *
- * @param now by the leader's clock
+ * @param now the time on the leader's clock
  * @param slow operations that have waited for longer than a second
- * @param mutes what administrators have hidden; some may be over
+ * @param mutes the mutes of findings, some of which may have expired
  * @param recovered directories below /lost+found that contain files
  * @param unrenewed certificates of administrators and clients whose renewal is overdue
  * @param expectedMounts the persistent mounts
@@ -36,7 +36,10 @@ public record HealthInputs(
         expectedMounts = List.copyOf(expectedMounts);
     }
 
-    /** Whether it is a system for one host, as {@code dbfs up} makes: it can have neither copies nor guests elsewhere. */
+    /**
+     * Whether this is a single-host system, as created by {@code dbfs up}, which cannot have replicas or clients on
+     * other hosts.
+     */
     boolean isLocal() {
         return status.getSupernodesList().stream().allMatch(supernode -> isLoopback(supernode.getAddress()));
     }

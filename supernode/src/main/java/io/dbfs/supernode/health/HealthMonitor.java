@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The leader's list of what is wrong, and since when. Thread-safe. */
+/** Tracks the current health findings on the leader, and when each first appeared. Thread-safe. */
 public final class HealthMonitor {
     private static final Comparator<HealthFinding> WORST_FIRST = Comparator.comparing(HealthFinding::getSeverity)
             .reversed()
@@ -45,7 +45,9 @@ public final class HealthMonitor {
         this.rules = rules;
     }
 
-    /** What is wrong, also what is muted, errors first; empty if this process does not lead. At most a second old. */
+    /**
+     * Returns all findings, including muted ones, errors first. They are at most a second old, and empty on a follower.
+     */
     public List<HealthFinding> findings() {
         return findings;
     }

@@ -2,7 +2,7 @@ package io.dbfs.supernode.health;
 
 import java.util.function.Consumer;
 
-/** Finds what is wrong in a snapshot of the system. Pure. */
+/** A pure function that derives findings from the {@link HealthInputs}. */
 @FunctionalInterface
 interface HealthRule {
     void check(HealthInputs system, Consumer<Finding> found);

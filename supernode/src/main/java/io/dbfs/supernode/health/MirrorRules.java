@@ -9,7 +9,7 @@ import io.dbfs.proto.PairStatus;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Of clusters that have a mirror. */
+/** Health rules for mirrored clusters. */
 final class MirrorRules {
     private static final Duration LAG_MAX = Duration.ofMinutes(10);
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Of single storage nodes. */
+/** Health rules for individual storage nodes. */
 final class NodeRules {
     private static final Duration MAINTENANCE_LEFT = Duration.ofMinutes(10);
     private static final Duration DRAIN_IDLE_MAX = Duration.ofHours(1);

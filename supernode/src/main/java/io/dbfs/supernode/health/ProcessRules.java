@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Of every process that reports its figures: nodes, mounts and supernode processes. */
+/** Health rules for all processes that report their figures: nodes, mounts and supernode processes. */
 final class ProcessRules {
     private static final Duration CLOCK_MAX = Duration.ofSeconds(30);
     /** Certificates are renewed when a third of their 90 days is left. */

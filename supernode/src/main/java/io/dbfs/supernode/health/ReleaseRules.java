@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Of what runs, and how the system is set up. */
+/** Health rules for versions and configuration. */
 final class ReleaseRules {
     private static final String SUBJECT = "system";
 
@@ -24,7 +24,7 @@ final class ReleaseRules {
                 .flatMap(cluster -> cluster.getNodesList().stream())
                 .map(NodeStatus::getVersion)
                 .forEach(versions::add);
-        // Of processes that have not reported.
+        // Processes that have not reported have an empty version.
         versions.remove("");
         if (versions.size() > 1) {
             found.accept(new Finding(HealthCode.VERSIONS_DIFFER, SUBJECT, String.join(", ", versions)));

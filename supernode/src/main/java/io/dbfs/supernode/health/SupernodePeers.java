@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** What the other processes of the supernode say of themselves: the leader asks them again and again. Thread-safe. */
+/** Polls the status of the other supernode processes while this one leads. Thread-safe. */
 public final class SupernodePeers {
-    /** Of {@link #tick}. */
+    /** The number of calls of {@link #tick} between polls. */
     private static final int POLL_INTERVAL_TICKS = 5;
 
     private static final SupernodeStatus SILENT = SupernodeStatus.newBuilder()
@@ -59,7 +59,7 @@ public final class SupernodePeers {
                 .build();
     }
 
-    /** Adds to another process's status what it has answered last, or that it does not answer. */
+    /** Adds another process's last response to its status, or marks it as not responding. */
     SupernodeStatus complete(SupernodeStatus supernode) {
         SupernodeStatus answer = answers.get(supernode.getAddress());
         if (answer == null) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Of the supernode's processes, and of all replicas of metadata. */
+/** Health rules for the supernode's processes and all metadata replicas. */
 final class SupernodeRules {
     private static final int PROCESSES_MIN = 3;
 

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** What mounts and storage nodes are busy with, by their last reports. Thread-safe. */
+/** Summarizes the activity of mounts and storage nodes from their last reports. Thread-safe. */
 public final class SystemActivity {
-    /** What a process has reported longer ago says nothing about now. */
+    /** Older reports are ignored as stale. */
     private static final Duration REPORT_AGE_MAX = Duration.ofSeconds(10);
 
     private static final int ROWS_MAX = 1000;
@@ -52,7 +52,7 @@ public final class SystemActivity {
         };
     }
 
-    /** What all mounts do together now. */
+    /** Returns the current total activity of all mounts. */
     public ActivityRow ofAllMounts(NamesReader names) {
         ActivityTotals<String> total = new ActivityTotals<>();
         forEachMount(names, (session, activity) -> total.add("", activity));

@@ -62,7 +62,7 @@ public final class SystemStatus {
         this.clock = clock;
     }
 
-    /** For the health checks; empty unless this process leads and all nodes have reported to it. */
+    /** Returns the inputs of the health checks; empty unless this process leads and all nodes have reported to it. */
     public Optional<HealthInputs> snapshot() {
         if (!state.leads()) {
             return Optional.empty();
@@ -109,7 +109,7 @@ public final class SystemStatus {
         return slow;
     }
 
-    /** Who has the lock that an operation waits for is known by its session. */
+    /** Identifies the holder of the awaited lock by its session. */
     private static SlowOperation named(SlowOperation operation, Map<SessionId, SessionRecord> sessions) {
         if (operation.getHolderSession() == 0) {
             return operation;
@@ -126,7 +126,7 @@ public final class SystemStatus {
         return supernodes.get();
     }
 
-    /** Everything but findings. */
+    /** Returns the status without the health findings. */
     public GetStatusReply describe(NamesReader names) {
         NamespaceRecord counts = names.namespace();
         ClusterCapacity capacity = registry.capacity();

@@ -1,4 +1,7 @@
-/** What needs an administrator's attention: rules over a snapshot of the system, and the findings that the leader keeps. */
+/**
+ * This package reports the health, status and activity of the system. Start with {@link HealthMonitor}, which applies
+ * the {@link HealthRules}. {@link SystemStatus} builds the status, and {@link SystemActivity} summarizes the load.
+ */
 @NullMarked
 package io.dbfs.supernode.health;
 

@@ -192,7 +192,8 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 ListXattrsReply.getDefaultInstance());
     }
 
-    // What follows is the same for everybody, or not for callers that are limited (see limited_mounts in names.proto).
+    // The following methods are the same for all callers, or unavailable to limited ones (see limited_mounts in
+    // names.proto).
 
     @Override
     public void setStorageClass(SetStorageClassRequest request, StreamObserver<SetStorageClassReply> client) {

@@ -58,7 +58,7 @@ final class IndexReads {
         return reply.build();
     }
 
-    /** Fails with EBUSY: a client repeats what fails with EAGAIN, and this may take long. */
+    /** Fails with EBUSY because indexing may take long, and clients would keep retrying after EAGAIN. */
     private static void requireComplete(NamesReader names) {
         NameIndexRecord progress = names.index().progress();
         if (!progress.getComplete()) {
@@ -80,7 +80,7 @@ final class IndexReads {
         if (request.hasLinksAfter()) {
             reply.setLinks(links(names, request.getLinksAfter()));
         }
-        // Those that were asked for come first, then what is above them.
+        // The requested directories come first, followed by their ancestors.
         Deque<Long> next = new ArrayDeque<>(request.getDirectoriesList());
         Set<Long> seen = new HashSet<>();
         while (!next.isEmpty() && reply.getPlacesCount() < PLACES_MAX) {

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LeasesService.class);
 
-    /** Enough for the shares of the clusters to show, since each reply has new ones. */
+    /** Each reply has new offers, so this many are enough to reflect the clusters' weights. */
     private static final int HOME_OFFERS = 7;
 
     /** A larger directory is worth a commit of its own. */
@@ -163,7 +163,9 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         return reply.build();
     }
 
-    /** Since the grant's commit nobody else can read what the lease covers, so its batches need no invalidations. */
+    /**
+     * Once the grant is committed, no other mount can read what the lease covers, so its batches need no invalidations.
+     */
     private CompletableFuture<JournalReply> invalidate(long lease, JournalReply granted) {
         Map<Long, LeasedNames> all = new HashMap<>(granted.getFurtherMap());
         all.put(lease, granted.getNames());

@@ -31,7 +31,7 @@ final class NameChanges {
                     inode.getId(), inode.getParent(), operation.getOp().getClient());
         }
         List<Long> inodes = new ArrayList<>(1 + outcome.getAlsoChangedCount());
-        // No mount knows a new one.
+        // No mount can have cached a new inode.
         if (outcome.hasInode() && !operation.hasCreate()) {
             inodes.add(outcome.getInode().getId());
         }

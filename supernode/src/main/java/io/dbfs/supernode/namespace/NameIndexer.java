@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the names of an earlier release into the index, on the leader: some small commands each second, between those of clients. How
- * far it is belongs to the namespace, so the next leader goes on there. {@link #tick} is called by one thread.
+ * Indexes the names of an earlier release. The leader proposes a few small commands per second, between those of
+ * clients. Progress is replicated, so the next leader resumes the work. {@link #tick} is called by one thread.
  */
 public final class NameIndexer {
     /** Names in one command: a few milliseconds, which other commands may have to wait. */
     static final int NAMES = 250;
-    /** A million names take two minutes, and about a tenth of a processor. */
+    /** A million names take two minutes and about 10 % of a CPU. */
     static final int COMMANDS = 40;
 
     private static final Logger LOG = LoggerFactory.getLogger(NameIndexer.class);
@@ -29,7 +29,7 @@ public final class NameIndexer {
         this.state = state;
     }
 
-    /** Goes on, if there is something left; called about once a second, whether this process leads or not. */
+    /** Continues indexing if names are left. It is called about once per second, on followers too. */
     public void tick() {
         if (complete || !state.leads() || state.featureLevel() < FeatureLevel.LOCAL_DECISIONS || busy.get()) {
             return;

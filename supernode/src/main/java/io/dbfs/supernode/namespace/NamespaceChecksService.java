@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves an administrator's walks and checks of the namespace. No method blocks. */
+/** Serves administrative scans and checks of the namespace. No method blocks. */
 public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceChecksImplBase {
     /** Files that are counted for each mount. */
     private static final int HELD_MAX = 1000;

@@ -66,7 +66,10 @@ public final class ReleaseWorker implements ReleasePause {
         }
     }
 
-    /** No file that has a name now is dropped from now on: batches in progress were read before. */
+    /**
+     * Files that have a name at this point are not dropped afterwards, because the batches in progress were read
+     * earlier.
+     */
     @Override
     public synchronized void begin() {
         pauses++;

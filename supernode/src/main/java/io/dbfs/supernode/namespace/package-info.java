@@ -1,4 +1,8 @@
-/** Serves administrators' walks and checks of the namespace. */
+/**
+ * This package serves requests on the namespace. Start with {@link NamesService}. {@link LeasesService} handles
+ * directory leases, {@link NamespaceChecksService} serves administrative scans, and {@link ReleaseWorker} deletes the
+ * contents of removed files.
+ */
 @NullMarked
 package io.dbfs.supernode.namespace;
 

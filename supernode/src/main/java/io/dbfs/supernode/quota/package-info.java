@@ -1,4 +1,7 @@
-/** Serves quotas and usage from the replicated limits and the local usage index. */
+/**
+ * This package serves quotas and usage from the replicated limits and the local usage index. Start with
+ * {@link QuotasService}.
+ */
 @NullMarked
 package io.dbfs.supernode.quota;
 

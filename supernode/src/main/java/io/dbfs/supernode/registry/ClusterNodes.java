@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 final class ClusterNodes {
     private final Map<Integer, Entry> nodes = new TreeMap<>();
-    /** By id. */
+    /** The nodes in the cluster's own list, by ID. */
     private Map<Integer, NodeStatus> listed = Map.of();
 
     private long listedNanos;
@@ -49,8 +49,8 @@ final class ClusterNodes {
     }
 
     /**
-     * A node that is only listed. If the cluster has declared it dead, it has been silent for at least
-     * {@link NodeHealth#DEAD_NANOS}.
+     * Creates the entry of a node that is listed but has not reported. If the cluster has declared it dead, it has been
+     * unreachable for at least {@link NodeHealth#DEAD_NANOS}.
      */
     private static Entry listedOnly(NodeStatus member, long nowNanos) {
         NodeReport report = NodeReport.newBuilder()
@@ -64,7 +64,8 @@ final class ClusterNodes {
     }
 
     /**
-     * Removes silent nodes that are no longer in the cluster's list or, without a current list, have been silent for an hour.
+     * Removes unreachable nodes that the cluster no longer lists. Without a current list, they are removed after an
+     * hour.
      */
     void removeSilent(long nowNanos) {
         boolean lists = !listed.isEmpty() && nowNanos - listedNanos < NodeHealth.FORGOTTEN_NANOS;

@@ -24,7 +24,10 @@ import java.util.stream.IntStream;
 
 /** Clusters and their nodes, as last reported. Thread-safe. */
 public final class ClusterRegistry {
-    /** How long the candidates for new files are cached; short compared with the time after which a silent node is suspect. */
+    /**
+     * How long the candidates for new files are cached. This is much shorter than the time after which a node becomes
+     * suspect.
+     */
     private static final long CANDIDATES_VALID_NANOS = 100_000_000;
 
     /** After this time all live nodes have reported to a new leader. */
@@ -80,7 +83,7 @@ public final class ClusterRegistry {
         candidates = List.of();
     }
 
-    /** Removes silent nodes that left their cluster, and clusters that have been silent for an hour. */
+    /** Removes unreachable nodes that have left their cluster, and clusters that have not reported for an hour. */
     public synchronized void removeSilent() {
         long now = nanoTime.getAsLong();
         clusters.values().forEach(nodes -> nodes.removeSilent(now));
@@ -175,8 +178,8 @@ public final class ClusterRegistry {
     }
 
     /**
-     * Chooses a new file's home cluster among those that have a mirror. Where none of these has a leader, the file waits for one, as the
-     * files do that are there already. Empty if no cluster has a mirror.
+     * Chooses a new file's home among the mirrored clusters. If none has a leader, the file waits for one, as existing
+     * files do. Returns empty if no cluster has a mirror.
      */
     public synchronized Optional<ClusterId> chooseMirroredHome() {
         findCandidates();

@@ -116,7 +116,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
         return node.report().getFilesystem();
     }
 
-    /** The feature level that all nodes know that have reported; the first one if none has. */
+    /** Returns the highest feature level that all reporting nodes support, or the first level if none has reported. */
     int knownLevel() {
         return nodes.stream()
                 .filter(NodeState::reported)
@@ -169,7 +169,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                 >= replicas();
     }
 
-    /** {@code home}: the cluster that files name whose contents are here. */
+    /** @param home the home cluster whose files this cluster serves */
     HomeCandidate candidate(ClusterId home) {
         double load = nodes.stream()
                 .filter(NodeState::healthy)

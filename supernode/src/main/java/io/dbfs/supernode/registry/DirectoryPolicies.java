@@ -9,7 +9,7 @@ import io.dbfs.proto.SetPolicyRequest;
 import io.dbfs.supernode.group.SupernodeState;
 import java.util.concurrent.CompletableFuture;
 
-/** Says in which directories new files get a home cluster with a mirror. Thread-safe; no method blocks. */
+/** Sets the directories whose new files must get a mirrored home cluster. Thread-safe; no method blocks. */
 public record DirectoryPolicies(SupernodeState state) {
     /** Sets the policy of some directories; fails with an {@link FsException} if it is refused. */
     public CompletableFuture<SetPolicyReply> set(SetPolicyRequest request) {

@@ -21,7 +21,7 @@ record HomeCandidate(ClusterId cluster, long freeBytes, double load) {
         }
     }
 
-    /** A cluster that is chosen only where there is no better one. */
+    /** Returns a candidate that is only chosen if there is no better one. */
     static HomeCandidate full(ClusterId cluster) {
         return new HomeCandidate(cluster, 0, 1);
     }

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** To whom the leading supernode has last renewed the lease of each mirror pair. Thread-safe. */
+/** Records the node for which the leader last renewed the lease of each mirror pair. Thread-safe. */
 final class LeaseRecords {
     private static final int NOBODY = 0;
 
@@ -23,7 +23,7 @@ final class LeaseRecords {
         renewals.put(pair, new Renewal(term, node, nanoTime.getAsLong()));
     }
 
-    /** How long ago the lease can have been renewed at the latest, by whichever supernode led. */
+    /** Returns the minimum time since any supernode leader can have renewed the lease. */
     synchronized long sinceRenewalNanos(String pair, long term) {
         return nanoTime.getAsLong() - last(pair, term).atNanos;
     }

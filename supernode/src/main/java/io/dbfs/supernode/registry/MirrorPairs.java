@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clusters and their mirrors. The one that serves clients does so under a lease that is renewed in the replies to its leader's reports; a
- * fail-over waits until the last one has ended. Thread-safe; no method blocks.
+ * Manages mirror pairs. The serving cluster holds a lease that is renewed in the replies to its leader's reports, and a
+ * failover waits until that lease has expired. Thread-safe; no method blocks.
  */
 public final class MirrorPairs {
     /** How long a cluster serves without an answer from the supernode. */
@@ -37,7 +37,7 @@ public final class MirrorPairs {
     /** A process may be paused after it has checked the lease, and mounts use their caches for a while after the last answer. */
     static final Duration MARGIN = Duration.ofSeconds(5);
 
-    /** Clients wait for so long at most while the last changes are copied. */
+    /** The maximum time that clients wait while the last changes are copied. */
     private static final Duration PLANNED_MAX = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorPairs.class);
@@ -48,12 +48,10 @@ public final class MirrorPairs {
     private final TimeSource time;
     private final Optional<Duration> deadAfter;
 
-    /** Clusters that are lost and whose mirrors cannot replace them: said once. */
+    /** The lost clusters that cannot fail over. Each is logged once. */
     private final Set<String> irreplaceable = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param deadAfter for how long a cluster is silent before its mirror replaces it; empty: only when an administrator says so
-     */
+    /** @param deadAfter how long a cluster may be unreachable before it fails over; empty if failover is manual */
     public MirrorPairs(SupernodeState state, ClusterRegistry registry, Optional<Duration> deadAfter, TimeSource time) {
         this.time = time;
         this.deadAfter = deadAfter;
@@ -91,7 +89,9 @@ public final class MirrorPairs {
         return duty.getEpoch() > known.map(ClusterPair::getEpoch).orElse(0L);
     }
 
-    /** What the cluster of a report is to do; empty if the report is not from a leader, or the cluster belongs to no pair. */
+    /**
+     * Returns the duty of the reporting cluster; empty if the report is not from a leader or the cluster is in no pair.
+     */
     public CompletableFuture<Optional<ClusterDuty>> duty(NodeReport report) {
         String cluster = report.getCluster();
         boolean isAble = report.getLeads() && report.getFeatureLevel() >= FeatureLevel.LOCAL_DECISIONS;
@@ -131,7 +131,7 @@ public final class MirrorPairs {
                 : put(known.toBuilder()).thenApply(Optional::of);
     }
 
-    /** Goes on with changes of the cluster that serves; called about once a second, whether this process leads or not. */
+    /** Advances failovers. It is called about once per second, on followers too. */
     public void tick() {
         if (!state.leads()) {
             return;
@@ -273,7 +273,7 @@ public final class MirrorPairs {
                         .thenApply(done -> done(true));
     }
 
-    /** {@code follower} is to serve. */
+    /** Makes {@code follower} the serving cluster. */
     private CompletableFuture<ChangeMirrorReply> replace(
             ClusterPair pair, String follower, ChangeMirrorRequest request) {
         if (Pairs.serves(pair, follower)) {
@@ -289,7 +289,7 @@ public final class MirrorPairs {
                 : put(pair.toBuilder().setStopping(true).setPlanned(planned)).thenApply(stopping -> done(false));
     }
 
-    /** Why the other cluster cannot follow now. */
+    /** Returns the reason why the other cluster cannot start serving now, if there is one. */
     private Optional<FsException> obstacle(ClusterPair pair, String follower, ChangeMirrorRequest request) {
         Optional<NodeReport> report = leaderOf(follower);
         if (pair.getDetached()) {

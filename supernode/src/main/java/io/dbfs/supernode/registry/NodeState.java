@@ -34,13 +34,15 @@ record NodeState(NodeReport report, long silentNanos, boolean reported, NodeStat
         return health() != Health.DEAD;
     }
 
-    /** Utilization of the busier of processors and disk, 0 to 1. */
+    /** Returns the higher of CPU and disk utilization, from 0 to 1. */
     double load() {
         double busiest = Math.max(report.getLoad().getCpu(), report.getLoad().getDiskBusy());
         return Math.min(1, Math.max(0, busiest));
     }
 
-    /** How busy it is as a gateway: the fullest of processors, disk and memory, and a little for each transfer. */
+    /**
+     * Returns the load as a gateway: the highest of CPU, disk and memory utilization, plus a small amount per transfer.
+     */
     double gatewayLoad() {
         HostLoad host = report.getLoad();
         double memory = host.getMemoryTotalBytes() == 0

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What follows from the record of a mirror pair. Clusters are given by name. */
+/** Queries on the record of a mirror pair. Clusters are identified by name. */
 public final class Pairs {
     private static final int GAPS_MAX = 100;
 
@@ -108,7 +108,7 @@ public final class Pairs {
                 .build();
     }
 
-    /** Adds to a cluster's status what it is in its pair. */
+    /** Adds a cluster's role in its pair to its status. */
     public static ClusterStatus describe(ClusterStatus cluster, NamesReader names) {
         return of(names.clusterPairs(), cluster.getName())
                 .map(pair -> cluster.toBuilder()

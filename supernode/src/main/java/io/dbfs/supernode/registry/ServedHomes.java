@@ -15,7 +15,7 @@ public final class ServedHomes {
     /** Every cluster serves its own files. */
     static final ServedHomes OWN = new ServedHomes(Map.of(), Set.of());
 
-    /** Of clusters in pairs, the home whose files they serve; empty: none. */
+    /** Maps each paired cluster to the home whose files it serves, if any. */
     private final Map<ClusterId, Optional<ClusterId>> homes;
 
     private final Set<ClusterId> mirrored;

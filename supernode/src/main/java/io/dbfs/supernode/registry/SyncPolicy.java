@@ -6,8 +6,8 @@ import io.dbfs.proto.MirrorSync;
 import io.dbfs.proto.NodeReport;
 
 /**
- * When clients wait for copies. They begin to when the copies are up to date, and end when these are late; the supernode records that before
- * anything is acknowledged without a copy.
+ * Decides when clients wait for the mirror. They start when it has caught up, and stop when it lags. The supernode
+ * records the latter before any change is acknowledged without a copy.
  */
 final class SyncPolicy {
     /** Under constant writes some file is always being copied, so clients begin to wait at this lag. */

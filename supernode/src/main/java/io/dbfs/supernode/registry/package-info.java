@@ -1,6 +1,8 @@
 /**
- * Tracks clusters and nodes by their reports, and chooses home clusters. All of it is in memory: nodes report to a new leader
- * within a second, and each cluster lists its dead nodes. While there is no leader, nodes report to every supernode they reach.
+ * This package tracks clusters and nodes in memory and chooses home clusters; nodes report to a new leader within a
+ * second, and to every reachable process while there is no leader. Start with {@link ClusterRegistry}.
+ * {@link MirrorPairs} controls failover, {@link RollbackGuard} detects rollbacks, and {@link UpgradeFinalizer} raises
+ * the feature level.
  */
 @NullMarked
 package io.dbfs.supernode.registry;

@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Profiles that administrators want of mounts, one of each at a time, until a minute after their end. Thread-safe. */
+/**
+ * Tracks the profiles that administrators request, one per mount at a time, until a minute after they finish.
+ * Thread-safe.
+ */
 public final class MountProfiles {
     private static final Duration DURATION_MAX = Duration.ofHours(1);
-    /** A mount that has not completed one by then has ended. */
+    /** A mount that has not completed its profile by then is considered stopped. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
     private static final int OPERATIONS_MAX = 50;
@@ -33,9 +36,9 @@ public final class MountProfiles {
     }
 
     /**
-     * Has a mount begin with its next renewal. Idempotent by the request's id.
+     * Asks a mount to start profiling at its next renewal. The request ID makes this idempotent.
      *
-     * @throws FsException EBUSY while another is not complete; EINVAL if it is to last for longer than an hour
+     * @throws FsException EBUSY while another profile is incomplete; EINVAL if the duration exceeds an hour
      */
     public synchronized void begin(SessionId mount, ProfileRequest request) {
         Duration duration = Duration.ofMillis(Integer.toUnsignedLong(request.getDurationMillis()));
@@ -69,7 +72,7 @@ public final class MountProfiles {
     }
 
     /**
-     * What a mount has reported last.
+     * Returns a mount's last report.
      *
      * @throws FsException ENOENT if this process does not know the profile
      */

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a mount has reported with its last keep-alive.
+ * The contents of a mount's last keep-alive.
  *
- * @param slow its operations that have waited for longer than a second, at most 100
- * @param activity with at most 200 samples
- * @param version that of its current daemon, which a reload may have changed since the session began; empty if unknown
- * @param restarts empty if it has no keeper
+ * @param slow up to 100 operations that have waited for longer than a second
+ * @param activity has at most 200 samples
+ * @param version the current daemon's version, which a reload may have changed during the session; empty if unknown
+ * @param restarts empty if the mount has no keeper
  */
 public record MountReport(
         ProcessFigures process,
@@ -42,7 +42,7 @@ public record MountReport(
         slow = List.copyOf(slow);
     }
 
-    /** Received now. */
+    /** Creates the report of a keep-alive that has just arrived. */
     public static MountReport of(KeepAliveRequest request, InstantSource clock) {
         return new MountReport(
                 ProcessProbe.received(request.getProcess(), clock),

@@ -56,7 +56,7 @@ public final class OrphanHolders {
         return open.contains(orphan);
     }
 
-    /** A session's ReleaseOrphans: it does not have these inodes open. Completes when those that nobody has open are deleted. */
+    /** Records that a session has closed these inodes. Completes when those that no session has open are deleted. */
     public CompletableFuture<NameOutcome> release(NameOperation request) {
         if (!isTracking()) {
             return state.execute(request, HomeChoice.NONE);

@@ -42,7 +42,7 @@ public final class SessionLeases {
         renewals.put(session, new Renewal(nanoTime.getAsLong(), report));
     }
 
-    /** What a session's mount has reported last; empty if this process leads only since then. */
+    /** Returns the last report of a session's mount; empty if none has arrived since this process became the leader. */
     public synchronized MountReport report(SessionId session) {
         Renewal last = renewals.get(session);
         return last == null ? MountReport.NONE : last.report;

@@ -54,7 +54,10 @@ final class SnapshotTaker {
 
     private static final long RETRY_PAUSE_MILLIS = 250;
 
-    /** For how long a group waits for its cut. It doubles after each failure, so that slow disks cannot prevent snapshots. */
+    /**
+     * The initial time that a group waits for its cut. It doubles after each failure, so that slow disks cannot prevent
+     * snapshots.
+     */
     private static final int HOLD_MILLIS_FIRST = 200;
 
     private static final int HOLD_MILLIS_MAX = 1600;

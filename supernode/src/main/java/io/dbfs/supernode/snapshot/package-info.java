@@ -1,4 +1,7 @@
-/** Takes snapshots across all clusters, runs their schedule, and lists them. */
+/**
+ * This package takes, lists and expires snapshots. Start with {@link SnapshotCoordinator}. {@link SnapshotTaker}
+ * implements the protocol that makes a snapshot consistent across all clusters.
+ */
 @NullMarked
 package io.dbfs.supernode.snapshot;
 

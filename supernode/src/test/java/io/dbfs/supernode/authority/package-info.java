@@ -1,3 +1,6 @@
+/**
+ * These tests cover the certificate authority and its keys. Start with {@link CertificateAuthorityTest}.
+ */
 @NullMarked
 package io.dbfs.supernode.authority;
 

@@ -1,3 +1,6 @@
+/**
+ * These tests cover scheduled metadata backups. Start with {@link BackupScheduleTest}.
+ */
 @NullMarked
 package io.dbfs.supernode.backup;
 

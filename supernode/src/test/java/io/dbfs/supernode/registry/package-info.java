@@ -1,3 +1,6 @@
+/**
+ * These tests cover cluster registration, placement, mirror pairs and upgrades. Start with {@link ClusterRegistryTest}.
+ */
 @NullMarked
 package io.dbfs.supernode.registry;
 

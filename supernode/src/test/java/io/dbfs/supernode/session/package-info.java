@@ -1,3 +1,6 @@
+/**
+ * These tests cover session expiry and open orphans. Start with {@link SessionReaperTest}.
+ */
 @NullMarked
 package io.dbfs.supernode.session;
 
