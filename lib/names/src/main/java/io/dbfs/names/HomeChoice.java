@@ -6,14 +6,14 @@ import io.dbfs.common.FsException;
 import io.dbfs.proto.InodeOrBuilder;
 
 /**
- * What the leader has chosen as the home cluster of the file that an operation may create: the operation knows the policy of its directory,
- * the leader knows the clusters.
+ * The leader's candidates for the home cluster of a new file. The operation selects one by the policy of its directory.
  *
- * @param usual id of a cluster; 0: the operation creates no file
- * @param mirrored id of a cluster that has a mirror; 0: none has one, and {@code usual} is used everywhere
+ * @param usual the ID of a cluster, or 0 if the operation creates no file
+ * @param mirrored the ID of a cluster that has a mirror, or 0 if there is none, in which case {@code usual} applies
+ *     everywhere
  */
 public record HomeChoice(int usual, int mirrored) {
-    /** For operations that create no file. */
+    /** The choice for operations that create no file. */
     public static final HomeChoice NONE = new HomeChoice(0, 0);
 
     /** EINVAL if the leader has chosen none. */

@@ -11,7 +11,7 @@ import io.dbfs.proto.StampedNameOperation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the mount that decides an operation and the supernode that repeats it have to agree on. */
+/** The rules shared by the mount that decides an operation and the supernode that repeats it. */
 public final class JournalRules {
     /** Entries of one batch. */
     public static final int BATCH_ENTRIES_MAX = 1024;
@@ -80,7 +80,10 @@ public final class JournalRules {
         return inodes;
     }
 
-    /** A hash of what programs see of an outcome. Not of its bytes, to which a later release may add. */
+    /**
+     * Hashes the parts of an outcome that programs see. The serialized bytes are unsuitable, because a later release
+     * may add fields.
+     */
     public static long digest(NameOutcome outcome) {
         long sum = 0;
         for (Inode inode : changed(outcome)) {

@@ -86,7 +86,10 @@ public final class LeaseCommands {
         }
     }
 
-    /** For a restored state. Discarding the journals would delete the contents of the files that were created after the backup. */
+    /**
+     * Closes all journals of a restored state. Discarding them would delete the contents of files created after the
+     * backup.
+     */
     static void endAll(Transaction state) {
         for (JournalState open : new NamesReader(state).leases().journals()) {
             JournalReply unused = new LeaseCommands(state).load(open.getId()).end();

@@ -49,7 +49,7 @@ public final class NameReads {
         return InodeReply.newBuilder().setInode(require(names, found)).build();
     }
 
-    /** As above, with where in the log that is so: a refusal is as much an answer as an inode. */
+    /** Looks up a name and adds the log position, which applies to a refusal as well as to an inode. */
     public static InodeReply lookup(NamesReader names, LookupRequest request, LogPosition at) {
         InodeReply.Builder reply = InodeReply.newBuilder();
         try {

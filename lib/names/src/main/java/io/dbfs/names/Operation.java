@@ -20,14 +20,14 @@ public interface Operation {
      * @param created whether a new inode was created
      */
     record Result(@Nullable Inode inode, boolean created) {
-        static final Result NONE = new Result(null, false);
+        static final Result NONE = new Result(null, /* created= */ false);
 
         static Result ofCreated(Inode.Builder inode) {
-            return new Result(inode.build(), true);
+            return new Result(inode.build(), /* created= */ true);
         }
 
         static Result of(Inode inode) {
-            return new Result(inode, false);
+            return new Result(inode, /* created= */ false);
         }
 
         static Result of(Inode.Builder inode) {

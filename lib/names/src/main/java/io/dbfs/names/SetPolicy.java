@@ -8,7 +8,10 @@ import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.SetPolicyCommand;
 
-/** Sets which home cluster new files in some directories get; no time changes. What is gone, or no directory, is ignored. */
+/**
+ * Sets the home cluster policy of directories without changing timestamps. Deleted inodes and non-directories are
+ * ignored.
+ */
 record SetPolicy(SetPolicyCommand request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {

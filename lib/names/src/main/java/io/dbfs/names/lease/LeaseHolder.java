@@ -58,10 +58,10 @@ public final class LeaseHolder {
     private final LeaseValidity validity;
     private final LeasedState state = new LeasedState();
 
-    /** With the time of their last change, least recently changed first. */
+    /** The leases with the time of their last change, least recently changed first. */
     private final Map<Long, Long> leases = new LinkedHashMap<>();
 
-    /** Leases that are being asked for; false once the reply is void. */
+    /** The leases with a pending request. The value is false if the reply must be ignored. */
     private final Map<Long, Boolean> requested = new HashMap<>();
 
     private List<HomeOffer> homes = List.of();
@@ -88,7 +88,10 @@ public final class LeaseHolder {
         return journal;
     }
 
-    /** For how much longer the leases may be used without a renewal; not positive: others may have them by now. */
+    /**
+     * Returns how long the leases remain valid without a renewal. If the result is not positive, other mounts may hold
+     * them.
+     */
     public long validNanos() {
         return revoked ? 0 : validity.leftNanos();
     }
@@ -217,7 +220,10 @@ public final class LeaseHolder {
         }
     }
 
-    /** With a mirrored cluster only if the directory requires one, so that {@link #leaveHome} knows. */
+    /**
+     * Chooses the next home. It names a mirrored cluster only if the directory requires one, which {@link #leaveHome}
+     * relies on.
+     */
     private HomeOffer nextHome(long directory) {
         HomeOffer offer = homes.get((int) (nextInode % homes.size()));
         return offer.getMirrored() == 0
@@ -249,7 +255,10 @@ public final class LeaseHolder {
         boolean move(long file, int cluster);
     }
 
-    /** Gives new files another home than this cluster, if the supernode offers one and their contents can move there. */
+    /**
+     * Moves new files away from an unreachable cluster, if the supernode offers another home and their contents can
+     * move.
+     */
     public void leaveHome(int silent, ContentsMover mover) {
         journal.replaceAll(pending -> {
             DecidedOperation creation = pending.entry().getDecided();
@@ -372,7 +381,7 @@ public final class LeaseHolder {
             Set<Long> returning = new HashSet<>();
             journal.pending().forEach(pending -> returning.add(pending.entry().getReturned()));
             for (long lease : reply.getRecalledList()) {
-                // Negative ones are barriers, of which each search adds another.
+                // Negative IDs are barriers, and each search adds a new one.
                 if (!returning.contains(lease) && (lease > 0 || !journal.isFull())) {
                     giveBack(lease);
                 }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What a mount has done under its leases and the supernode has not confirmed, in order. Entries count from 1. Not thread-safe. */
+/**
+ * The ordered changes that a mount has made under its leases and that the supernode has not confirmed. Entries are
+ * numbered from 1. Not thread-safe.
+ */
 public final class LeaseJournal {
     /** Entries that make a batch due before its time. */
     private static final int BATCH_ENTRIES = 256;
@@ -43,7 +46,7 @@ public final class LeaseJournal {
 
     private Observer observer = Observer.NONE;
 
-    /** Is told of each change of a journal, so that it can keep a copy. */
+    /** Receives each change of a journal in order to keep a copy. */
     public interface Observer {
         Observer NONE = new Observer() {};
 

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * What the leader of one term knows about leases beside the state: who waits for which, and which holders are silent. A new leader begins
- * with none of it, and so counts silence from its own start. Thread-safe; futures complete outside of its lock.
+ * The leader's in-memory lease state for one term: pending recalls and unresponsive holders. A new leader starts empty,
+ * so it measures timeouts from the start of its term. Thread-safe; futures complete outside of its lock.
  */
 public final class LeaseRecalls {
     private static final long COOLDOWN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -31,7 +31,7 @@ public final class LeaseRecalls {
     private final LongSupplier nanoTime;
     private final Map<Long, Holder> holders = new HashMap<>();
 
-    /** By lease, oldest first. */
+    /** The cooldown of each lease, oldest first. */
     private final Map<Long, Cooldown> cooldowns = new LinkedHashMap<>();
 
     /** When the connections of sessions were closed, for those that were closed recently. */
@@ -42,10 +42,10 @@ public final class LeaseRecalls {
     private record Cooldown(long sinceNanos, long nanos) {}
 
     private static final class Holder {
-        /** By lease: completes when it is returned. */
+        /** A future for each recalled lease, which completes when the lease is returned. */
         final Map<Long, CompletableFuture<Void>> recalled = new HashMap<>();
 
-        /** The same for barriers, which are no reason to revoke. */
+        /** A future for each pending barrier. Barriers never cause a revocation. */
         final Map<Long, CompletableFuture<Void>> barriers = new ConcurrentHashMap<>();
 
         /** Completes when there is a recall that was not sent yet. */
@@ -138,8 +138,9 @@ public final class LeaseRecalls {
     }
 
     /**
-     * Completes when these journals are shipped as far as they are written now, except silent ones. Holders keep their leases: they are
-     * asked for one that does not exist, whose return follows all earlier entries. The caller completes it when it stops waiting.
+     * Completes when the current entries of these journals are flushed, except those of unresponsive mounts. Holders
+     * keep their leases: a nonexistent lease is recalled, whose return follows all earlier entries. The caller
+     * completes the future when it stops waiting.
      *
      * @param id negative, and unique among all leaders
      */
@@ -177,7 +178,7 @@ public final class LeaseRecalls {
         });
     }
 
-    /** Whether anybody waits for a lease. */
+    /** Whether any request is waiting for a lease. */
     public synchronized boolean isRecalling() {
         return holders.values().stream().anyMatch(holder -> !holder.recalled.isEmpty());
     }
@@ -218,8 +219,8 @@ public final class LeaseRecalls {
     }
 
     /**
-     * The journals to revoke, which get no renewal from now on: silent ones that somebody waits for, or whose session has ended. To be called
-     * about once a second.
+     * Returns the journals to revoke, which can no longer be renewed: unresponsive ones that block a request or whose
+     * session has ended. It must be called about once per second.
      */
     public synchronized List<JournalState> expired(NamesReader names) {
         long now = nanoTime.getAsLong();

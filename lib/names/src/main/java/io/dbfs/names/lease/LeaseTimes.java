@@ -10,7 +10,9 @@ public final class LeaseTimes {
     /** A holder uses its leases for this long after it sent the last renewal that was answered. */
     static final Duration HOLD = Duration.ofSeconds(2);
 
-    /** A holder that was silent for this long can be revoked: {@link #HOLD}, and a margin for clocks that differ in rate. */
+    /**
+     * A holder that is unresponsive for this long can be revoked. This is {@link #HOLD} plus a margin for clock drift.
+     */
     static final Duration REVOKE = Duration.ofSeconds(3);
 
     /** Replaces {@link #REVOKE} for a holder whose daemon is being restarted on a host that is alive. */

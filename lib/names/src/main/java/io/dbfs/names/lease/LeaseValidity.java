@@ -17,7 +17,7 @@ final class LeaseValidity {
         untilNanos = nanoTime.getAsLong();
     }
 
-    /** Not positive: others may have the leases by now. */
+    /** Returns the remaining time. If it is not positive, other mounts may hold the leases. */
     long leftNanos() {
         long left = untilNanos - nanoTime.getAsLong();
         return suspends.lastResume().equals(resumeBeforeRenewal) ? left : Math.min(0, left);

@@ -33,7 +33,7 @@ public final class LeasedRecords {
 
     private LeasedRecords() {}
 
-    /** What a grant includes. */
+    /** Reads the records that a grant includes. */
     public static LeasedNames read(NamesReader names, AcquireLeaseRequest request) {
         Inode inode = names.inode(new InodeId(request.getInode())).orElseThrow();
         if (!request.getPartial() || inode.getType() != InodeType.DIRECTORY) {
@@ -170,7 +170,7 @@ public final class LeasedRecords {
         }
     }
 
-    /** Whether a holder needs the record with this key. Counters, orphans and owners are the supernode's alone. */
+    /** Whether a holder needs the record with this key. Only the supernode keeps counters, orphans and owners. */
     static boolean includes(byte[] key) {
         return NamesTables.INODES.owns(key)
                 || NamesTables.ENTRIES.owns(key)

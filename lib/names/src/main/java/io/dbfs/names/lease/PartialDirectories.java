@@ -31,12 +31,12 @@ final class PartialDirectories {
 
     private final Map<Long, Grant> grants = new HashMap<>();
 
-    /** By directory, least recently granted first. Filters outlive their leases. */
+    /** The filter of each directory, least recently granted first. Filters outlive their leases. */
     private final Map<Long, NameFilter> filters = new LinkedHashMap<>();
 
     private long bytes;
 
-    /** What is known under one grant of a lease. A reply is only valid for the grant under which it was requested. */
+    /** The state of one grant of a lease. A reply is only valid for the grant under which it was requested. */
     static final class Grant {
         /** Names that were deleted here, or that the supernode did not have. */
         private final Set<ByteString> absent = new HashSet<>();

@@ -5,8 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The supernode's time as a mount knows it. That is the mount's wall clock while replies agree with it: writes get their times from
- * there, and a chmod(2) must have a later one than the write before it. Otherwise it is a lower bound. Only goes back if that clock is corrected by minutes. Not thread-safe. */
+ * A mount's estimate of the supernode's time. While replies agree with the mount's wall clock, that clock is used,
+ * because it also stamps writes and a chmod(2) must be later than the preceding write. Otherwise the estimate is a
+ * lower bound. It only goes back if the clock is corrected by minutes. Not thread-safe.
+ */
 final class SupernodeClock {
     /** This host's clock may be faster by one part in this many. */
     private static final int DRIFT = 1_000;

@@ -22,8 +22,8 @@ public final class ClusterNames {
     }
 
     /**
-     * Whether a new cluster may have the name of one whose nodes are all lost: the other cluster of its pair serves the files, and the new one
-     * copies them.
+     * Whether a new cluster may reuse the name of one that has lost all nodes. That requires a mirror partner that
+     * serves the files, from which the new cluster copies them.
      */
     public static boolean mayBeginAgain(NamesReader names, String cluster) {
         return names.clusterPairs().stream()

@@ -27,7 +27,7 @@ public final class IndexedNames {
         this.state = state;
     }
 
-    /** How far the names of an earlier release are indexed. What follows knows only those that are. */
+    /** Returns the progress of indexing the names of an earlier release. The other methods only find indexed names. */
     public NameIndexRecord progress() {
         return NameIndex.progress(state);
     }

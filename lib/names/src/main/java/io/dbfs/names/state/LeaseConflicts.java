@@ -22,7 +22,10 @@ public final class LeaseConflicts implements Consumer<Inode> {
         this.allowed = allowed;
     }
 
-    /** For a read. A session's own leases are no obstacle, since it ships its journal before it asks; 0: no session. */
+    /**
+     * Creates the check for a read. A session's own leases do not conflict, because it flushes its journal first. 0
+     * means no session.
+     */
     public static LeaseConflicts ofReader(LeaseTable table, long session) {
         return new LeaseConflicts(
                 table,
@@ -39,7 +42,7 @@ public final class LeaseConflicts implements Consumer<Inode> {
         lastChecked = lease;
     }
 
-    /** Those found so far. */
+    /** Returns the conflicting leases found so far. */
     public Set<Long> leases() {
         return leases;
     }

@@ -36,7 +36,7 @@ public final class LeaseTable {
         return inode.getType() != InodeType.DIRECTORY && inode.getLinkCount() == 1 && inode.getParent() != 0;
     }
 
-    /** The lease that covers an inode, whether somebody holds it or not. */
+    /** Returns the lease that covers an inode, whether or not it is held. */
     public long leaseOf(Inode inode) {
         return followsParent(inode) && holder(inode.getId()) == NOBODY ? inode.getParent() : inode.getId();
     }

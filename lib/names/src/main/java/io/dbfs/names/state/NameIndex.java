@@ -35,7 +35,7 @@ public final class NameIndex {
         }
     }
 
-    /** An inode has this name. Idempotent. */
+    /** Adds a name of an inode to the index. Idempotent. */
     static void add(NamesTransaction transaction, InodeId id, long directory, long cookie) {
         if (!keeps(transaction, directory)) {
             return;

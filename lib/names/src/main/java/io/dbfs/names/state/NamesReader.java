@@ -108,12 +108,12 @@ public final class NamesReader {
         return LogState.of(state).elapsedNanos();
     }
 
-    /** Of the change log, see {@link ChangeLogReader}. */
+    /** Returns the pins of the change log; see {@link ChangeLogReader}. */
     public List<ChangePin> pins() {
         return ChangeLogReader.pins(state);
     }
 
-    /** The way from inodes to their names, and from users to their inodes. */
+    /** Returns the index from inodes to their names and from users to their inodes. */
     public IndexedNames index() {
         return new IndexedNames(state);
     }
@@ -295,7 +295,7 @@ public final class NamesReader {
                 .orElse(List.of());
     }
 
-    /** Findings of the health checks that are hidden; some may be over. */
+    /** Returns the mutes of health findings, some of which may have expired. */
     public List<FindingMute> findingMutes() {
         return NamesTables.FINDING_MUTES
                 .get(state)
@@ -322,7 +322,10 @@ public final class NamesReader {
                 .toList();
     }
 
-    /** The processes that are to be the supernode, sorted by Raft address; none before its leader has added the initial ones. */
+    /**
+     * Returns the desired members of the supernode, sorted by Raft address; empty until the leader has recorded the
+     * initial ones.
+     */
     public List<SupernodeRecord> supernodes() {
         List<SupernodeRecord> supernodes = new ArrayList<>();
         NamesTables.SUPERNODES.scan(state, (address, supernode) -> supernodes.add(supernode));

@@ -70,7 +70,7 @@ public final class NamesTables {
 
     static final Singleton<NameIndexRecord> NAME_INDEX = new Singleton<>(14, Codec.of(NameIndexRecord.parser()));
 
-    /** By Raft address: the processes that are to be the supernode. */
+    /** The desired members of the supernode, by Raft address. */
     public static final Table<ByteString, SupernodeRecord> SUPERNODES =
             new Table<>(15, KeyCodec.NAME, Codec.of(SupernodeRecord.parser()));
 
@@ -86,10 +86,10 @@ public final class NamesTables {
     public static final Singleton<ExpectedMountsRecord> EXPECTED_MOUNTS =
             new Singleton<>(50, Codec.of(ExpectedMountsRecord.parser()));
 
-    /** Of mounts that hold leases, by id. */
+    /** The journals of mounts that hold leases, by ID. */
     public static final Table<Long, JournalState> JOURNALS = new Table<>(18, ID, Codec.of(JournalState.parser()));
 
-    /** By inode, see {@link LeaseTable}. */
+    /** The leases by inode; see {@link LeaseTable}. */
     public static final Table<Long, DirectoryLeaseRecord> LEASES =
             new Table<>(19, ID, Codec.of(DirectoryLeaseRecord.parser()));
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which sessions have released which orphans, since feature level 1. Not part of the state: whoever deletes orphans asks all
- * sessions anew. Not thread-safe.
+ * Tracks which sessions have released which orphans, since feature level 1. This is not replicated, so a new leader
+ * asks all sessions again. Not thread-safe.
  */
 public final class OrphanReleases {
     private final Map<InodeId, Set<SessionId>> releasedBy = new HashMap<>();

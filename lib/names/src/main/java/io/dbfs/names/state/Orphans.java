@@ -101,7 +101,7 @@ public final class Orphans {
         count(transaction, -1);
     }
 
-    /** Deletes an orphan that no session has open; ignored if the inode is none. */
+    /** Deletes an orphan that no session has open. Other inodes are ignored. */
     public static void delete(NamesTransaction transaction, InodeId id) {
         if (NamesTables.ORPHANS.contains(transaction.state(), id)) {
             NamesTables.ORPHANS.delete(transaction.state(), id);

@@ -9,7 +9,7 @@ import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.InodeOrBuilder;
 import io.dbfs.proto.InodeType;
 
-/** What operations write to the change log. Each of these is called after the change. */
+/** Writes the changes of operations to the change log. Each method is called after its change. */
 public final class PublishedChanges {
     private static final ByteString ACCESS_ACL = ByteString.copyFromUtf8("system.posix_acl_access");
 

@@ -135,7 +135,7 @@ public final class SecurityReader {
     /** Receives the identities of a scan. */
     @FunctionalInterface
     public interface IdentityVisitor {
-        /** Returns whether to continue; {@code key} is where a later scan goes on. */
+        /** Returns whether to continue. A later scan can resume after {@code key}. */
         boolean visit(ByteString key, IdentityRecord identity);
     }
 

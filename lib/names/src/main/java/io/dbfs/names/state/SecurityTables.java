@@ -22,14 +22,14 @@ public final class SecurityTables {
     private static final KeyCodec<Long> NUMBER = KeyCodec.ofLong(number -> number, number -> number);
 
     public static final Singleton<SecurityRecord> SECURITY = new Singleton<>(20, Codec.of(SecurityRecord.parser()));
-    /** By the beginning of the secret's hash. */
+    /** The tokens, by a prefix of the hash of their secret. */
     public static final Table<Long, TokenRecord> TOKENS = new Table<>(21, NUMBER, Codec.of(TokenRecord.parser()));
 
     public static final Table<TokenUse, TokenUseRecord> TOKEN_USES = new Table<>(
             22,
             KeyCodec.of(NUMBER, TokenUse::token, KeyCodec.NAME, TokenUse::keyHash, TokenUse::new),
             Codec.of(TokenUseRecord.parser()));
-    /** By {@link #identity}. */
+    /** The identities, keyed by {@link #identity}. */
     public static final Table<ByteString, IdentityRecord> IDENTITIES =
             new Table<>(23, KeyCodec.NAME, Codec.of(IdentityRecord.parser()));
     /** Serial numbers of revoked certificates, as long as their records are kept. */
@@ -44,7 +44,7 @@ public final class SecurityTables {
     public static final Singleton<CapabilityKeysRecord> CAPABILITY_KEYS =
             new Singleton<>(27, Codec.of(CapabilityKeysRecord.parser()));
 
-    /** By name. */
+    /** The exports by name. */
     public static final Table<ByteString, ExportRecord> EXPORTS =
             new Table<>(29, KeyCodec.NAME, Codec.of(ExportRecord.parser()));
 
@@ -73,6 +73,6 @@ public final class SecurityTables {
         return secretHash.asReadOnlyByteBuffer().getLong();
     }
 
-    /** Who has used a token, by the hash of its public key. */
+    /** One use of a token, identified by the hash of the user's public key. */
     public record TokenUse(long token, ByteString keyHash) {}
 }

@@ -1,6 +1,7 @@
 /**
- * The tables of the namespace and their limits: directories, entries, inodes, xattrs, orphans, sessions and clusters, read and
- * changed in a transaction.
+ * This package defines the supernode's replicated tables and their limits. Start with {@link NamesTables};
+ * {@link SecurityTables} has the certificates, users and keys. Queries read the state through {@link NamesReader}, and
+ * commands change it through {@link NamesTransaction}.
  */
 @NullMarked
 package io.dbfs.names.state;

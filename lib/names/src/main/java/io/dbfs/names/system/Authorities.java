@@ -11,7 +11,10 @@ import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.SecurityRecord;
 import java.util.List;
 
-/** The list of authorities: the first one issues, and the others are trusted for a limited time. */
+/**
+ * Maintains the list of certificate authorities (CAs). The first one issues certificates, and the others are trusted
+ * for a limited time.
+ */
 final class Authorities {
     /** Every process keeps them all, and every handshake carries their chain. */
     private static final int AUTHORITIES_MAX = 8;
@@ -55,7 +58,7 @@ final class Authorities {
         SecurityTables.SECURITY.put(state, after.build());
     }
 
-    /** Retired authorities link the chains of certificates to what absent hosts trust, so one goes only to make room. */
+    /** Retired CAs link certificate chains to the CAs that offline hosts trust, so one is only removed to make room. */
     private static SecurityRecord withRoom(Transaction state, SecurityRecord before) {
         int oldest = AUTHORITIES_MAX - 1;
         boolean isDropped = Retention.applies(state.at())
@@ -90,7 +93,7 @@ final class Authorities {
                 .orElseThrow(() -> new FsException(Errno.EOPNOTSUPP, "this system runs without security"));
     }
 
-    /** Tells processes that they have to ask again whom to trust. */
+    /** Signals to all processes that they must reload the trust information. */
     static void changeTrust(Transaction state) {
         SecurityRecord before = require(state);
         SecurityTables.SECURITY.put(
@@ -98,7 +101,7 @@ final class Authorities {
                 before.toBuilder().setTrustVersion(before.getTrustVersion() + 1).build());
     }
 
-    /** Whether processes without certificates are served. */
+    /** Sets whether processes without certificates are served. */
     static void allowPlain(Transaction state, boolean allowed) {
         SecurityRecord before = require(state);
         if (before.getAllowsPlain() != allowed) {
@@ -108,7 +111,10 @@ final class Authorities {
         }
     }
 
-    /** Removes those whose last certificate has expired, and returns whether there were any. The one that issues has no such time. */
+    /**
+     * Removes the CAs whose last certificate has expired, and returns whether there were any. The issuing CA is never
+     * removed.
+     */
     static boolean removeExpired(Transaction state, long now) {
         SecurityRecord before = require(state);
         List<AuthorityRecord> kept = before.getAuthoritiesList().stream()

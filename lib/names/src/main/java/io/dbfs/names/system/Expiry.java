@@ -6,11 +6,14 @@ import io.dbfs.names.state.SecurityTables;
 import io.dbfs.names.state.SecurityTables.TokenUse;
 import io.dbfs.proto.RemoveExpiredCommand;
 
-/** Forgets what has expired. */
+/** Deletes expired security records. */
 final class Expiry {
     private Expiry() {}
 
-    /** Looks at the tokens and identities that the leader has found, by the log's own time. */
+    /**
+     * Checks the tokens and identities that the leader has selected against the log's time, and removes the expired
+     * ones.
+     */
     static void remove(Transaction state, RemoveExpiredCommand command) {
         long now = SecurityCommands.now(state);
         boolean retains = Retention.applies(state.at());
@@ -33,7 +36,7 @@ final class Expiry {
         }
     }
 
-    /** Removes a token, and who has used it. */
+    /** Removes a token and the records of its uses. */
     static void removeToken(Transaction state, long token) {
         SecurityTables.TOKENS.delete(state, token);
         SecurityTables.TOKEN_USES.deleteAll(state, new TokenUse(token, ByteString.EMPTY), 1);

@@ -9,7 +9,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.SecurityTables;
 import io.dbfs.proto.AddExportCommand;
 
-/** Which parts of the tree mounts can be limited to. */
+/** Commands on exports, which are the parts of the tree that mounts can be limited to. */
 final class ExportCommands {
     private static final int EXPORTS_MAX = 1000;
 

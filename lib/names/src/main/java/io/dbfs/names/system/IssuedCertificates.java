@@ -12,9 +12,12 @@ import io.dbfs.proto.SecurityRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** Who has which certificates. An identity's certificates all descend from one join: its name is taken until they are revoked. */
+/**
+ * Records the certificates of each identity. They all descend from one join, and the name is taken until they are
+ * revoked.
+ */
 final class IssuedCertificates {
-    /** Of one identity, until they expire: somebody who renews all the time is not to fill the state. */
+    /** The limit on unexpired certificates per identity, so that constant renewals cannot fill the state. */
     private static final int CERTIFICATES_MAX = 100;
     /** A renewal with the same key within this time is a retry, and gets the same certificate. */
     private static final long RETRY_SECONDS = 3600;
@@ -27,7 +30,7 @@ final class IssuedCertificates {
                 .orElse(IdentityRecord.getDefaultInstance());
     }
 
-    /** IssuedCertificates that are neither revoked nor expired, the newest last. */
+    /** Returns the certificates that are neither revoked nor expired, the newest last. */
     static List<CertificateRecord> live(Transaction state, String role, String name) {
         long now = SecurityCommands.now(state);
         return identity(state, role, name).getCertificatesList().stream()
@@ -57,7 +60,7 @@ final class IssuedCertificates {
                         .build());
     }
 
-    /** Fails with EEXIST if the name is taken: who has a token is not to replace a process that runs. */
+    /** Fails with EEXIST if the name is taken, so that the holder of a token cannot replace a running process. */
     static void requireFree(Transaction state, String role, String name) {
         if (!held(state, role, name).isEmpty()) {
             throw new FsException(
@@ -69,8 +72,8 @@ final class IssuedCertificates {
     }
 
     /**
-     * Records a certificate with the next serial number; EBUSY if its identity has too many, EACCES if the key was revoked, which
-     * somebody else may have.
+     * Records a certificate with the next serial number. Fails with EBUSY if its identity has too many, and with EACCES
+     * if the key was revoked and may thus be compromised.
      */
     static CertificateRecord issue(Transaction state, CertificateRecord.Builder certificate) {
         SecurityRecord authorities = Authorities.require(state);

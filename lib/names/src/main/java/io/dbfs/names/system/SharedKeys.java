@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** The keys of capabilities, which the supernode shares with storage nodes. */
 final class SharedKeys {
-    /** No capability lives longer. A little more, because processes do not change keys at the same moment. */
+    /** The maximum lifetime of a capability, plus a margin because processes do not change keys simultaneously. */
     private static final long VALID_SECONDS = TimeUnit.HOURS.toSeconds(13);
     /** Usually there are four; an administrator may add some more. */
     private static final int KEYS_MAX = 20;

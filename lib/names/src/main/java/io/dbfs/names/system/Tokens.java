@@ -13,7 +13,7 @@ import io.dbfs.proto.TokenUseRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** Who may join with which token. */
+/** Commands on join tokens. */
 final class Tokens {
     private static final int TOKENS_MAX = 1000;
     private static final String SUPERNODE = "supernode";
@@ -64,7 +64,7 @@ final class Tokens {
         Expiry.removeToken(state, id);
     }
 
-    /** Certifies somebody who has a token's secret; EACCES, EEXIST. */
+    /** Issues a certificate to the holder of a token's secret; fails with EACCES or EEXIST. */
     static CertificateRecord join(Transaction state, CertifyJoinerCommand joiner) {
         Authorities.require(state);
         long id = SecurityTables.tokenId(joiner.getSecretHash());
@@ -109,7 +109,8 @@ final class Tokens {
     }
 
     /**
-     * Takes one of the token's uses for a key, which then may have one name in each role. Returns whether it had this one already.
+     * Consumes one use of the token for a key, which may then have one name per role. Returns whether the key already
+     * had this name.
      */
     private static boolean use(Transaction state, TokenUse use, TokenRecord token, String role, String name) {
         Optional<TokenUseRecord> before = SecurityTables.TOKEN_USES.get(state, use);

@@ -119,7 +119,7 @@ final class UserAccounts {
         changeList(state, 0);
     }
 
-    /** Tells gateways that they have to read the list again. */
+    /** Signals to gateways that they must reload the list. */
     private static void changeList(Transaction state, int added) {
         UserListRecord before = new NamesReader(state).security().userList();
         SecurityTables.USER_LIST.put(

@@ -1,7 +1,7 @@
 /**
- * The supernode's replicated state outside the directory tree: sessions, clusters, members, muted findings, certificates,
- * users and keys. Each class applies the commands on one subject and performs no I/O. Start with
- * {@link io.dbfs.names.system.SessionCommands}, which is a small example.
+ * This package changes the supernode's replicated state outside the directory tree: sessions, clusters, members, muted
+ * findings, certificates, users and keys. Each class applies the commands on one subject and performs no I/O. Start
+ * with {@link SessionCommands}, which is a small example.
  */
 @NullMarked
 package io.dbfs.names.system;

@@ -1,3 +1,6 @@
+/**
+ * These tests cover the commands on certificates, tokens and users. Start with {@link TokensTest}.
+ */
 @NullMarked
 package io.dbfs.names.system;
 
