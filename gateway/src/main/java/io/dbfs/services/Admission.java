@@ -108,7 +108,7 @@ final class Admission {
         Place first = queue.first();
         remove(first);
         if (!queue.isEmpty()) {
-            // The user's others come after everybody else's next one.
+            // Move the user to the end of the round-robin order.
             queues.remove(user);
             queues.put(user, queue);
         }

@@ -53,7 +53,7 @@ record BlockingCalls(Executor threads) implements ServerInterceptor {
         };
     }
 
-    /** Is closed once: by its handler, or because that failed. */
+    /** A call that is closed exactly once, by its handler or after the handler has failed. */
     private static final class Call<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final AtomicBoolean closed = new AtomicBoolean();
 

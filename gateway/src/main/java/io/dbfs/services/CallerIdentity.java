@@ -29,12 +29,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who calls, before a service sees a message: the user of the token that the request shows, or of the caller's certificate.
- * Mounts act for the users of their host, whom the header {@code dbfs-user} names. Where connections are not encrypted it names
- * everybody, and a caller without it is nobody. Asking for a user may block, so that calls have to be served on threads for that.
+ * Identifies the caller by its token or certificate before a service sees a message. Mounts act for the users of their
+ * host, whom the header {@code dbfs-user} names. On unencrypted connections, that header identifies every caller, and
+ * the default is the user {@code nobody}. Looking up a user may block, so calls must run on threads that allow it.
  *
- * <p>In {@code dbfs up}, a caller without credentials is the owner of its socket. The header is ignored unless that is root or the
- * system's owner.
+ * <p>In {@code dbfs up}, a caller without credentials is the owner of its socket. The header is ignored unless that is
+ * root or the system's owner.
  */
 public final class CallerIdentity implements ServerInterceptor {
     /** The header of a request with the caller's ids: "uid:gid[,gid...]". */

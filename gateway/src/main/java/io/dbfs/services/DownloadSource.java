@@ -39,7 +39,7 @@ final class DownloadSource implements ReplyStream.Source<DownloadMessage> {
         message.setData(wanted == 0 ? ByteString.EMPTY : file.read(offset, wanted));
         int read = message.getData().size();
         offset += read;
-        // Another program has cut the file.
+        // Another program may have truncated the file.
         left = read < wanted ? 0 : left - read;
         return Optional.of(message.build());
     }

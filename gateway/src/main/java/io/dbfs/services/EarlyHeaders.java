@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets a method send its response headers when it likes, as a sign for the client. gRPC keeps those of a call with one reply until that is
- * sent, so such a method is served as if it had several: what is sent is the same.
+ * Lets a method send its response headers early, as a signal to the client. gRPC delays the headers of a call with a
+ * single reply, so the method is served as a streaming one, which is identical on the wire.
  */
 final class EarlyHeaders {
     private static final Context.Key<Runnable> SEND = Context.key("dbfs-early-headers");

@@ -14,22 +14,22 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.TagCondition;
 import java.util.List;
 
-/** Checks what a client searches for, and says it as the index does. */
+/** Validates search conditions and translates them into an index query. */
 final class FileConditions {
     private static final int GLOB_BYTES_MAX = 1024;
     private static final int TAGS_MAX = 16;
     private static final int TYPES_MAX = 16;
-    /** Of an xattr's name, without "user.tag.". */
+    /** The maximum length of an xattr name without the prefix "user.tag.". */
     private static final int TAG_KEY_BYTES_MAX = 255 - 9;
-    /** Of an xattr. */
+    /** The maximum length of an xattr value. */
     private static final int TAG_VALUE_BYTES_MAX = 64 << 10;
 
     private FileConditions() {}
 
     /**
-     * All conditions but the directory.
+     * Translates all conditions except the directory.
      *
-     * @throws FsException EINVAL if one makes no sense
+     * @throws FsException EINVAL if a condition is invalid
      */
     static FindQuery of(SearchRequest request) {
         requireRanges(request);

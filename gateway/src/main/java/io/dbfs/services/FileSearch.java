@@ -27,11 +27,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 
-/** Finds files by name, owner, size, time or tags, as far as the caller could find them by walking. Thread-safe; blocks. */
+/**
+ * Finds files by name, owner, size, time or tags, limited to those that the caller could find by directory traversal.
+ * Thread-safe; blocks.
+ */
 final class FileSearch implements AutoCloseable {
     /** Searches at the same time: half of the gateway's threads. */
     static final int RUNNING_MAX = 32;
-    /** Of the index, for one reply. */
+    /** The maximum number of index pages that one reply reads. */
     static final int PAGES_MAX = 10;
 
     private static final int DEFAULT_LIMIT = 100;
@@ -57,10 +60,11 @@ final class FileSearch implements AutoCloseable {
     }
 
     /**
-     * One reply, as files.proto describes it.
+     * Returns one page of results, as described in files.proto.
      *
-     * @throws io.dbfs.common.FsException EINVAL if the request makes no sense; as opendir(3) for the directory; EAGAIN if too many search here, or the
-     *     index is being built; ETIMEDOUT if no supernode answers in time, or the search takes too long
+     * @throws io.dbfs.common.FsException EINVAL if the request is invalid; the errors of opendir(3) for the directory;
+     *     EAGAIN if too many searches are running or the index is being built; ETIMEDOUT if no supernode responds in
+     *     time or the search takes too long
      */
     SearchReply find(ServiceUser user, SearchRequest request) {
         int limit = limit(request);
@@ -75,7 +79,7 @@ final class FileSearch implements AutoCloseable {
             if (!paths.top().equals(InodeId.ROOT)) {
                 search.getQueryBuilder().setBelow(paths.top().value());
             }
-            // Tags are for those who may read the file, and so is that a file has them.
+            // Only users who may read a file may see its tags or learn that it has any.
             Predicate<Attributes> condition =
                     inode -> request.getTagsCount() == 0 || permissions.allows(user, inode, Permissions.READ);
             return find(user, request, search.build(), limit, new FoundFiles(fileSystem, walker, paths, condition));
@@ -93,7 +97,7 @@ final class FileSearch implements AutoCloseable {
         return limit;
     }
 
-    /** Takes further pages of the index while most of what it finds is not for this user. */
+    /** Reads further index pages while most results are hidden from this user. */
     private SearchReply find(
             ServiceUser user, SearchRequest request, FindRequest search, int limit, FoundFiles described) {
         ByteString position =
@@ -135,8 +139,8 @@ final class FileSearch implements AutoCloseable {
     }
 
     /**
-     * Where a page of a search ends, as one word for clients to keep. Its first letter is the version; then come, in Base64, a checksum of the
-     * search that it belongs to and the index's position.
+     * An opaque cursor for the end of a search page. It consists of a version letter followed, in Base64, by a checksum
+     * of the search and the position in the index.
      */
     private static final class FileSearchCursor {
         private static final String VERSION = "S";

@@ -10,9 +10,10 @@ import java.util.function.Supplier;
  */
 public interface FileService {
     /**
-     * The gRPC service. Its methods may block. {@link CallerIdentity#current} says who calls, {@link Failures#of} how a failure is sent.
+     * Creates the gRPC service, whose methods may block. Use {@link CallerIdentity#current} to identify the caller and
+     * {@link Failures#of} to report failures.
      *
-     * @param files the filesystem; connects at the first use, so it is for calls and not for this method
+     * @param files supplies the filesystem; it connects on first use, so use it in calls and not in this method
      */
     BindableService bind(Supplier<FileStore> files);
 }

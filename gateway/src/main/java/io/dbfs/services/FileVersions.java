@@ -35,7 +35,7 @@ final class FileVersions {
     private final FileSystem fileSystem;
     private final PathWalker paths;
 
-    /** What differs between two versions. A program can set the time back, but not the version of the contents. */
+    /** The fields that distinguish versions. A program can set the time back, but not the version of the contents. */
     private record Contents(InodeId inode, long version, long sizeBytes, long mtimeNanos) {}
 
     FileVersions(FileSystem fileSystem, PathWalker paths) {

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Describes the names that the index has found as they are now. Those that do not exist any more are left out, and so is what the user
- * cannot see. Used by one thread at a time.
+ * Returns the current attributes of the names that the index has found, omitting those that were deleted or that the
+ * user cannot see. Used by one thread at a time.
  */
 final class FoundFiles {
     private final FileSystem fileSystem;
@@ -95,7 +95,7 @@ final class FoundFiles {
     private Optional<FilePath> path(FoundName found, Place place, References references) {
         Name name = Name.of(found.getName().toByteArray());
         if (hasOneName(place.inode())) {
-            // It may be in another directory by now. One with a new name will be found by that.
+            // The file may have moved to another directory. A renamed file will be found under its new name.
             return place.name().filter(name::equals).flatMap(same -> paths.entry(place.parent(), same));
         }
         InodeId directory = new InodeId(found.getDirectory());

@@ -40,8 +40,8 @@ public record GatewayConfig(
     public static final int DEFAULT_MESSAGE_BYTES = GatewayProtocol.DEFAULT_MESSAGE_BYTES;
 
     /**
-     * A gateway holds one message of each upload and download that it serves. With messages of the default size that makes 16 MiB of the 24
-     * that the clients of a port may use together; beyond, the slowest is disconnected.
+     * A gateway buffers one message per active transfer. At the default message size, that is 16 MiB of the 24 MiB that
+     * a port's clients may use together. Beyond that limit, the slowest client is disconnected.
      */
     public static final int DEFAULT_RUNNING_MAX = 32;
 
@@ -60,7 +60,7 @@ public record GatewayConfig(
         }
     }
 
-    /** Of one download, beside the piece that is being sent. */
+    /** Returns the read-ahead of one download, excluding the piece that is being sent. */
     long readAheadBytes() {
         return (fetchParallel - 1L) << 20;
     }

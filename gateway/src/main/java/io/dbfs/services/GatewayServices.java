@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file services of one process, for its gRPC server: the client library, as a mount has it, with another face. Connects to the
- * system at the first request, so that servers of a new system can start in any order. Thread-safe.
+ * The file services of one process, which expose the client library over gRPC. They connect at the first request, so
+ * that the servers of a new system can start in any order. Thread-safe.
  */
 public final class GatewayServices implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServices.class);
@@ -52,7 +52,7 @@ public final class GatewayServices implements AutoCloseable {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final Duration SWEEP_INTERVAL = BackgroundTimer.TRANSFER_SWEEP.duration();
-    /** How long a client may hardly move while others wait. */
+    /** How long a client may stall while other requests wait. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final GatewayConfig config;
@@ -92,7 +92,7 @@ public final class GatewayServices implements AutoCloseable {
                 this::deleteExpired, SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** For the process's gRPC server. Their methods do not block its threads. */
+    /** Returns the services for the process's gRPC server. Their methods do not block its threads. */
     public List<ServerServiceDefinition> definitions() {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(EarlyHeaders.allow(
@@ -182,7 +182,7 @@ public final class GatewayServices implements AutoCloseable {
         return supernodes;
     }
 
-    /** Takes these supernode processes for the configured ones when it connects. A connected gateway learns of new ones by itself. */
+    /** Replaces the configured supernode addresses before connecting. A connected gateway discovers new ones itself. */
     public void useSupernodes(List<String> addresses) {
         supernodes = List.copyOf(addresses);
     }
@@ -201,7 +201,7 @@ public final class GatewayServices implements AutoCloseable {
         }
     }
 
-    /** A gateway that nobody uses does not connect for this. */
+    /** An unused gateway does not connect just to delete expired transfers. */
     private void deleteExpired() {
         Backend connected;
         synchronized (this) {

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages of a reply at the pace of the client. While the client takes no more, no thread waits: a client that stops reading
- * costs a message.
+ * Streams a reply with back-pressure. No thread waits for a client that stops reading, so such a client only costs the
+ * memory of one message.
  *
- * <p>At most one thread sends at a time, and only that one closes the source; the lock is held for the state alone.
+ * <p>At most one thread sends at a time, and only that thread closes the source. The lock only guards the state.
  */
 final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
     /** After this many messages other calls get the thread, so that long replies cannot occupy all threads. */
@@ -119,7 +119,7 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
         threads.execute(this::send);
     }
 
-    /** Called whenever the client takes more. */
+    /** Called whenever the client is ready for more messages. */
     private void more() {
         synchronized (this) {
             if (!admitted || sending || stopped) {
@@ -163,7 +163,7 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
         }
     }
 
-    /** Whether to send now; otherwise {@link #more} goes on, or the call has ended. */
+    /** Returns whether to send now. Otherwise the call has ended, or {@link #more} resumes it later. */
     private boolean shouldSend() {
         FsException reason;
         synchronized (this) {
@@ -187,7 +187,7 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
         return source;
     }
 
-    /** Called by the sending thread, which stays the last one. */
+    /** Called by the sending thread. No other thread sends afterwards. */
     private void end() {
         Runnable last;
         synchronized (this) {

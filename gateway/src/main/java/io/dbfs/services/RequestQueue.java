@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 
 /**
- * Tells waiting requests their place in the queue, and sees to it that they do not wait for clients that hardly move: once a second, while
- * any request waits. Thread-safe.
+ * Reports queue positions to waiting requests and aborts stalled transfers. It runs once per second while any request
+ * waits. Thread-safe.
  */
 final class RequestQueue {
     private static final long INTERVAL_MILLIS = 1000;
@@ -21,7 +21,7 @@ final class RequestQueue {
     private final Admission admission;
     private final ScheduledExecutorService timer;
     private final SlowClients served;
-    /** Who is told, and the last number. */
+    /** The listener and the last reported position of each waiting request. */
     private final Map<Place, News> waiting = new ConcurrentHashMap<>();
 
     private final Map<String, Place> transfers = new ConcurrentHashMap<>();
@@ -29,7 +29,7 @@ final class RequestQueue {
 
     private record News(IntConsumer listener, int told) {}
 
-    /** @param stallTimeout how long a client may hardly move while others wait */
+    /** @param stallTimeout how long a client may stall while other requests wait */
     RequestQueue(Admission admission, ScheduledExecutorService timer, Duration stallTimeout) {
         this.admission = admission;
         this.timer = timer;
@@ -45,7 +45,7 @@ final class RequestQueue {
     }
 
     /**
-     * Tells a request how many are before it: now, and when that has changed, until it is admitted or closed.
+     * Reports the number of requests ahead of this one, now and after each change, until it is admitted or closed.
      *
      * @param listener must not block
      */
@@ -58,7 +58,7 @@ final class RequestQueue {
         }
     }
 
-    /** The same for an upload: its client asks with {@link #ahead} if it has a transfer's id, which may be empty. */
+    /** Queues an upload. If it has a transfer ID, its client can query the position with {@link #ahead}. */
     void enter(String transferId, Place place) {
         if (!transferId.isEmpty()) {
             transfers.put(transferId, place);
@@ -76,12 +76,12 @@ final class RequestQueue {
         return place == null ? OptionalInt.empty() : admission.ahead(place);
     }
 
-    /** The turn of a download has come. */
+    /** Registers a download that has been admitted. */
     void serve(ReplyStream<?> download) {
         served.add(download);
         download.admit();
         if (download.hasEnded()) {
-            // Its end may have been before.
+            // The download may already have finished.
             served.remove(download);
         }
     }

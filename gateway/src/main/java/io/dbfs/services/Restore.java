@@ -168,7 +168,7 @@ final class Restore implements AutoCloseable {
             return level < below.size() - 1 ? Choice.PASS_THROUGH : Choice.CLONE;
         };
         ExistingTarget existing = below.isEmpty() ? target.existing() : ExistingTarget.EXISTING_TARGET_REFUSE;
-        publish(sources.require(source.snapshot(), top), onPath, new Target(top, false, existing));
+        publish(sources.require(source.snapshot(), top), onPath, new Target(top, /* isOriginal= */ false, existing));
     }
 
     private boolean complete(Source source, FilePath path, Attributes directory) {

@@ -57,7 +57,7 @@ final class SearchClient implements AutoCloseable {
                 }
                 busy = e;
             } catch (StatusRuntimeException e) {
-                // Not reachable, or of a release without an index.
+                // The process is unreachable, or runs a release without an index.
                 lost = e;
             }
         }

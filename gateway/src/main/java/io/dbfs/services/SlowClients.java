@@ -7,17 +7,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Ends uploads and downloads whose clients hardly send or read while others wait: they come back to the end of the queue, and go on where
- * they were. Thread-safe.
+ * Aborts stalled uploads and downloads while other requests wait. Their clients rejoin the queue and resume.
+ * Thread-safe.
  */
 final class SlowClients {
-    /** What must have moved in the time; a modem is faster. */
+    /** The minimum progress within the stall timeout. */
     private static final long BYTES_MIN = 64 << 10;
 
     private final int checksMax;
     private final Map<Served, Mark> marks = new ConcurrentHashMap<>();
 
-    /** @param checksMax a client has the time of this many calls of {@link #check} */
+    /** @param checksMax the stall timeout, counted in calls of {@link #check} */
     SlowClients(int checksMax) {
         this.checksMax = checksMax;
     }
@@ -41,7 +41,7 @@ final class SlowClients {
         marks.remove(call);
     }
 
-    /** Others wait. */
+    /** Checks the progress of all transfers. It is called while other requests wait. */
     void check() {
         Consumer<Served> check = call -> marks.computeIfPresent(call, this::next);
         marks.keySet().forEach(check);
@@ -61,7 +61,7 @@ final class SlowClients {
         return new Mark(mark.bytes(), mark.checks() + 1);
     }
 
-    /** Nobody waits any more. */
+    /** Resets the measurements when no request is waiting. */
     void forget() {
         marks.replaceAll((call, mark) -> new Mark(call.movedBytes(), 0));
     }

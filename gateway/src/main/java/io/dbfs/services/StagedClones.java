@@ -41,7 +41,7 @@ final class StagedClones implements AutoCloseable {
     private long scaffolds;
     private long stagedBytes;
 
-    /** What becomes of an entry of the source. */
+    /** The action for an entry of the source. */
     enum Choice {
         CLONE,
         /** A parent directory of the requested path, which the user has been able to search. */

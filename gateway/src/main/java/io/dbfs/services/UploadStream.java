@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One upload call. gRPC delivers its messages one after the other, and the next one is only asked for when the last was written: a
- * client is no faster than the disks, and a gateway holds one message of each.
+ * Handles one upload call. The next message is only requested after the previous one has been written, which limits the
+ * client to the speed of the disks and buffers one message per upload.
  */
 final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.Served {
     static final MethodDescriptor<UploadMessage, FileInfo> METHOD = FilesGrpc.getUploadMethod().toBuilder()
@@ -87,7 +87,10 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
         }
     }
 
-    /** Waits for its turn. The headers tell the client when it has come; the bytes of one that does not wait for them fill its window. */
+    /**
+     * Queues the upload. The response headers signal its admission; data that is sent earlier only fills the flow
+     * control window.
+     */
     private void enter(UploadHeader first) {
         if (place != null) {
             throw new FsException(Errno.EINVAL, "a second header");
@@ -151,7 +154,7 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
             return;
         }
         if (place != null && upload == null) {
-            // An empty file, whose turn has not come.
+            // This is an empty file whose upload has not been admitted yet.
             isSent = true;
             return;
         }

@@ -4,7 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.grpc.Context;
 
-/** Ends work whose caller has gone. Every loop whose length depends on the size of a file or a tree checks it. */
+/** Stops work whose call was cancelled. Every loop whose length depends on the size of a file or a tree checks it. */
 public final class Cancellation {
     private Cancellation() {}
 

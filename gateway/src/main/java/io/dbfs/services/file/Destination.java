@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Where an upload goes and what it is to be.
+ * The target path and the attributes of an upload.
  *
  * @param replaces whether an existing file is replaced; otherwise it is refused
  * @param makesDirectories whether missing directories are made

@@ -5,7 +5,7 @@ import io.dbfs.common.security.Sha256;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** SHA-256, which every Java has. */
+/** Computes SHA-256 digests, which every Java runtime supports. */
 public final class Digests {
     private Digests() {}
 
@@ -13,7 +13,7 @@ public final class Digests {
         return Sha256.newDigest();
     }
 
-    /** For messages. */
+    /** Formats a digest for messages. */
     static String hex(ByteString digest) {
         return HexFormat.of().formatHex(digest.toByteArray());
     }

@@ -16,9 +16,9 @@ public final class Download implements AutoCloseable {
     private final DownloadCache cache;
     private final long version;
     private final Optional<ByteString> cached;
-    /** What was read from the start on, to be cached at the end. */
+    /** The bytes read from the start of the file, which are cached when the download completes. */
     private ByteString collected = ByteString.EMPTY;
-    /** Room for it in the cache. */
+    /** The cache space reserved for the collected bytes. */
     private long reservedBytes;
 
     Download(FilePath path, FileAccess file, DownloadCache cache) {

@@ -8,8 +8,9 @@ import io.dbfs.common.InodeId;
 import java.util.Optional;
 
 /**
- * Whole files that were downloaded, by the version of their contents: a download opens its file, which reads the current version, and
- * takes the bytes from here if they are of that one. What running downloads collect to put here counts as well. Thread-safe.
+ * Caches whole downloaded files by the version of their contents. A download opens its file to learn the current
+ * version, and uses the cached bytes if they match. Data that running downloads collect counts against the limit.
+ * Thread-safe.
  */
 public final class DownloadCache {
     /** A file takes at most this share of the cache. */
@@ -72,7 +73,7 @@ public final class DownloadCache {
         files.put(inode, new Entry(version, bytes));
     }
 
-    /** What is in use: by complete files, and by running downloads. */
+    /** Returns the memory that cached files and running downloads use. */
     public synchronized long bytes() {
         return reservedBytes
                 + files.asMap().values().stream()

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
-/** An open file of the filesystem's port. Used by one thread at a time. */
+/** An open file of the filesystem. Used by one thread at a time. */
 public class FileAccess implements AutoCloseable {
     private static final int READ_WRITE = 02;
     private static final int READ_ONLY = 0;
@@ -38,7 +38,7 @@ public class FileAccess implements AutoCloseable {
         this.handle = handle;
     }
 
-    /** The same open file; one of the two is closed. */
+    /** Shares an open file. Only one of the two instances may be closed. */
     FileAccess(FileAccess same) {
         this(same.fileSystem, same.user, same.inode, same.handle);
     }
@@ -135,15 +135,16 @@ public class FileAccess implements AutoCloseable {
     }
 
     /**
-     * Locks the file (flock(2)) until it is closed. The lock ends too when nothing is heard of this process for the clusters' lock_lease.
+     * Locks the file with flock(2) until it is closed. The lock also expires if this process is unreachable for the
+     * cluster's {@code lock_lease}.
      *
-     * @return false if it is locked, also by another open file of this process
+     * @return false if the file is already locked, even by this process
      */
     boolean lock() {
         LockOwner owner = new LockOwner(inode, handle, handle.value());
-        Lock whole = new Lock(true, true, 0, Long.MAX_VALUE, 0);
+        Lock whole = new Lock(/* flock= */ true, /* exclusive= */ true, 0, Long.MAX_VALUE, 0);
         try {
-            fileSystem.lock(owner, whole, false).ask(Caller.ROOT).join();
+            fileSystem.lock(owner, whole, /* waits= */ false).ask(Caller.ROOT).join();
             return true;
         } catch (CompletionException e) {
             throw e.getCause() instanceof FsException failure ? failure : e;
@@ -195,17 +196,20 @@ public class FileAccess implements AutoCloseable {
         return bytes;
     }
 
-    /** Passes on what is kept back. */
+    /** Flushes buffered data. */
     void flush() {
-        // Nothing is.
+        // This class buffers nothing.
     }
 
     /** Returns when everything written is on the disks of the nodes. */
     public void sync() {
-        fileSystem.fsync(inode, handle, false);
+        fileSystem.fsync(inode, handle, /* dataOnly= */ false);
     }
 
-    /** Errors of writes are reported by {@link #sync}; closing without it gives written bytes up, or leaves them to the background. */
+    /**
+     * Closes the file. Only {@link #sync} reports write errors; without it, written data is discarded or flushed in the
+     * background.
+     */
     @Override
     public void close() {
         fileSystem.release(inode, handle);

@@ -176,7 +176,7 @@ public final class FileStore {
         file.sync();
     }
 
-    /** Cuts or extends a file. */
+    /** Truncates or extends a file. */
     public FileEntry truncate(ServiceUser user, FilePath path, long sizeBytes) {
         return change(user, path, found -> setAttributes(user, found, AttributeChange.NONE.withSizeBytes(sizeBytes)));
     }

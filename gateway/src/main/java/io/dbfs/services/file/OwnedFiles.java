@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What a user owns below a directory, in the order of inodes: the entries of a recursive {@link Listing} that are his. The index of
- * owners finds them.
- */
+/** Lists the entries of a recursive {@link Listing} that one user owns, in inode order, using the owner index. */
 public final class OwnedFiles implements FilePages {
     private final FileStore files;
     private final OwnerIndex index;
@@ -40,7 +37,8 @@ public final class OwnedFiles implements FilePages {
     }
 
     /**
-     * Begins a listing. While names of an earlier release are still being indexed it is a walk, which takes longer.
+     * Starts a listing. While the names of an earlier release are being indexed, it falls back to a slower directory
+     * traversal.
      *
      * @throws FsException as {@link Listing}; EPERM if the user is neither root nor the owner
      */

@@ -12,8 +12,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 
 /**
- * An open file whose bytes are passed on when all of them are here, in a temporary local file: what is written by {@link #flush}, and
- * what is read from the first offset on to the end of the file. Either is written or read, in sequence.
+ * An open file that is buffered completely in a local temporary file. Writes are forwarded by {@link #flush}, and the
+ * first read fetches everything from its offset to the end. It is either written or read, sequentially.
  */
 final class StoredFile extends FileAccess {
     private static final int PIECE_BYTES = 1 << 20;

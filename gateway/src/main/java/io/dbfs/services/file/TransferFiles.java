@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The files of transfers. Each is written by the gateway that made it and by no other: a gateway that was cut off or stopped for a while
- * cannot add to what another one goes on with, nor complete it. A gateway that takes a transfer over makes a new file, which shares the
- * stored bytes. Thread-safe.
+ * Manages the files of transfers. Only the gateway that created a file writes it, so a gateway that was partitioned or
+ * paused cannot extend or complete a transfer that has moved. A gateway that resumes a transfer creates a new file,
+ * which shares the stored bytes. Thread-safe.
  */
 final class TransferFiles {
     private static final byte[] RECORD = "trusted.dbfs.transfer".getBytes(StandardCharsets.US_ASCII);
-    /** Forgotten ones are copied when they go on. */
+    /** A file that is evicted from this set is cloned when its transfer resumes. */
     private static final int OWN_MAX = 100_000;
 
     private final FileSystem fileSystem;
@@ -69,7 +69,7 @@ final class TransferFiles {
         }
         file.atClose(() -> written.remove(name));
         try {
-            // For other gateways, which see by it that the client is still there.
+            // The lock shows other gateways that the client is still connected.
             if (!file.lock()) {
                 throw busy(name);
             }
@@ -84,14 +84,14 @@ final class TransferFiles {
         return new FsException(Errno.EBUSY, "another client is sending transfer " + TransferNames.id(name));
     }
 
-    /** Names a new file, and writes down what it is to be; EEXIST if another gateway was first. */
+    /** Links a new file and stores its transfer record; fails with EEXIST if another gateway was first. */
     void add(Name name, FileAccess file, Transfer record, References references) {
         fileSystem.setXattr(Caller.ROOT, file.inode(), RECORD, record.toByteArray(), XattrMode.CREATE);
         references.add(fileSystem.link(Caller.ROOT, file.inode(), InodeId.TRANSFERS, name));
         own.put(name, true);
     }
 
-    /** What a file is to be; empty if it belongs to no transfer. */
+    /** Returns a file's transfer record; empty if it belongs to no transfer. */
     Optional<Transfer> record(InodeId inode) {
         try {
             return Optional.of(Transfer.parseFrom(fileSystem.getXattr(Caller.ROOT, inode, RECORD)));
@@ -118,7 +118,7 @@ final class TransferFiles {
     }
 
     /**
-     * Replaces a file by an own one with the same bytes.
+     * Replaces a file with a clone that this gateway owns.
      *
      * @throws FsException EBUSY if another gateway was first, ENOENT if the transfer has just been completed
      */

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * The names of transfers' files. A transfer's first file is named by its id, the next one, which another gateway has made, ID.1, and so on:
- * the last one counts. No name is used twice, so a gateway that does not know that it was replaced finds its own file or none. Thread-safe.
+ * Names the files of transfers. The first file is named after the transfer's ID, and those that later gateways create
+ * are named ID.1 and so on; the last one is current. Names are never reused, so a superseded gateway finds either its
+ * own file or none. Thread-safe.
  */
 final class TransferNames {
     private static final char SEPARATOR = '.';

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads that survive the death of a gateway. A transfer is a file in the namespace's directory of incomplete uploads, which no path
- * leads to, with what it is to be as an attribute: replicated as every file is, and the same for every gateway. Thread-safe.
+ * Manages uploads that survive the failure of a gateway. A transfer is a file in the hidden directory of incomplete
+ * uploads, with its destination stored in an attribute. It is replicated like any file, so all gateways see it.
+ * Thread-safe.
  */
 public final class Transfers {
     /** The unfinished transfers that one user may have in the whole system. */
@@ -121,10 +122,11 @@ public final class Transfers {
     }
 
     /**
-     * Takes a transfer over, so that {@link #open} goes on with it here. Does nothing if that is possible already.
+     * Moves a transfer to this gateway, so that {@link #open} can continue it. Does nothing if that is already
+     * possible.
      *
-     * @param own whether the user has sent it so far: what still writes it has lost its client
-     * @throws FsException EBUSY if another client sends it
+     * @param own whether this client was the sender so far, which means that any current writer has lost its client
+     * @throws FsException EBUSY if another client is sending it
      */
     public TransferState resume(ServiceUser user, String id, boolean own) {
         try (References references = new References(fileSystem)) {
@@ -251,7 +253,7 @@ public final class Transfers {
     /** Deletes a transfer with its bytes; does nothing if there is none. */
     public void cancel(ServiceUser user, String id) {
         try {
-            // Usually once: a gateway that died while it replaced another leaves two files.
+            // This usually runs once, but a gateway that failed while resuming a transfer leaves two files.
             while (true) {
                 find(user, id);
                 files.delete(names.find(id));

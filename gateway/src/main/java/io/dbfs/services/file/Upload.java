@@ -65,7 +65,6 @@ public final class Upload implements AutoCloseable {
         }
     }
 
-    /** Where it goes. */
     public Destination destination() {
         return destination;
     }

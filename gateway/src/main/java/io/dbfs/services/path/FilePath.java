@@ -114,7 +114,7 @@ public record FilePath(List<Name> names, Optional<Anchor> anchor) {
         return out.toByteString();
     }
 
-    /** For messages. */
+    /** Formats the path for messages. */
     @Override
     public String toString() {
         return Quoting.name(toBytes());

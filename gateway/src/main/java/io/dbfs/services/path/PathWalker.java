@@ -51,7 +51,7 @@ public final class PathWalker {
     }
 
     /**
-     * What a path leads to.
+     * Resolves a path to its inode.
      *
      * @throws FsException ENOENT, ENOTDIR, EACCES, ELOOP
      */

@@ -5,9 +5,9 @@ import io.dbfs.common.access.FileUser;
 import java.util.Set;
 
 /**
- * Whose request it is.
+ * The user who makes a request.
  *
- * @param groups all groups, {@code gid} included
+ * @param groups all groups, including {@code gid}
  */
 public record ServiceUser(int uid, int gid, Set<Integer> groups) {
     /** The system itself. */

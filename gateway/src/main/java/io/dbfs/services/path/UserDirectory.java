@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the users of names and tokens in the system's list, which it reads again when it is older than five seconds: a removed user is
- * served for that long. Somebody who is not in it may have been added since, so that the list is read again for him; calls that wait for
- * that share one reading. Thread-safe; blocks while the supernode is asked.
+ * Looks up users by name or token in a cached list that is reloaded after five seconds, so a removed user is served for
+ * that long. An unknown user may be new and also causes a reload, which concurrent calls share. Thread-safe; blocks
+ * while it queries the supernode.
  */
 public final class UserDirectory implements AutoCloseable {
     private static final long AGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();

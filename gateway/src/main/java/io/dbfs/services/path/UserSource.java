@@ -72,7 +72,7 @@ public final class UserSource implements AutoCloseable {
             page = page(page.getNext());
             users.addAll(page.getUsersList());
         }
-        // What has changed between the pages has another version, and is read again.
+        // A change between two pages raises the version, so the list will be read again.
         return new KnownUsers(version, users);
     }
 

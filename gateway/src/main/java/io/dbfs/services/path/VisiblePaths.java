@@ -48,15 +48,15 @@ public final class VisiblePaths {
         this.topPath = topPath;
     }
 
-    /** The directory above them. */
+    /** Returns the top directory. */
     public InodeId top() {
         return top;
     }
 
     /**
-     * Finds where these are, and what is above them.
+     * Loads the locations of these inodes and their ancestors.
      *
-     * @return those that do not exist, and of which nobody knows where they were
+     * @return the inodes that do not exist and whose former location is unknown
      */
     public Set<InodeId> load(Collection<InodeId> inodes) {
         if (present.size() > REMEMBERED_MAX) {
@@ -108,7 +108,7 @@ public final class VisiblePaths {
         InodeId current = directory;
         while (!current.equals(top)) {
             Optional<Node> node = node(current).filter(Node::isOpen);
-            // Too deep: a circle, which renames between two requests can make.
+            // Excessive depth indicates a cycle, which renames between two requests can cause.
             if (node.isEmpty() || names.size() == DEPTH_MAX) {
                 return Optional.empty();
             }

@@ -23,16 +23,16 @@ import java.util.function.Supplier;
 
 /** The change logs of a system: that of the namespace and one of each cluster. Thread-safe. */
 public final class ChangeLogs implements AutoCloseable {
-    /** Each follows every log, and remembers some thousand paths. */
+    /** Each client follows every log and caches several thousand paths. */
     static final int CLIENTS_MAX = 200;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** An estimate for one rename or removal in a {@link LaterNameChanges}. */
     private static final int LATER_CHANGE_BYTES = 400;
 
-    /** The histories of all watches together use at most a quarter of the heap. */
-    private final Semaphore historyCapacity = new Semaphore(
-            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / LATER_CHANGE_BYTES));
+    /** The later name changes of all watches together use at most 25 % of the heap. */
+    private final Semaphore historyCapacity =
+            new Semaphore((int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / LATER_CHANGE_BYTES));
 
     private final WatchCaches caches = WatchCaches.forHeap(Runtime.getRuntime().maxMemory());
     private final NamespaceLog namespace;
@@ -73,7 +73,7 @@ public final class ChangeLogs implements AutoCloseable {
         return wallNanos.getAsLong();
     }
 
-    /** For periodic work of those who follow. */
+    /** Returns the timer for the periodic work of watches. */
     ScheduledExecutorService timer() {
         return timer;
     }
@@ -105,7 +105,7 @@ public final class ChangeLogs implements AutoCloseable {
         }
     }
 
-    /** Ends all streams: a stopping server waits for its calls. Their clients go on at another gateway. */
+    /** Closes all streams, because a stopping server waits for its calls. Clients resume at another gateway. */
     public void endStreams() {
         clients.keySet()
                 .forEach(followed ->

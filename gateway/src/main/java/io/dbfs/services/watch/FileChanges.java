@@ -168,7 +168,7 @@ final class FileChanges implements AutoCloseable {
                     .setOldParent(change.getOldParent())
                     .build());
         }
-        // From or to where the client sees nothing, as a complete upload.
+        // One side of the rename is invisible to the client, as when an upload completes.
         return to.map(path -> of(change, ChangeType.CREATED, path).build())
                 .or(() -> from.map(path -> movedOut(change, path)));
     }

@@ -51,7 +51,7 @@ final class LaterNameChanges implements AutoCloseable {
         this.directoryChanged = directoryChanged;
     }
 
-    /** Extends the history to cover the next reply that the watch has received from the namespace. */
+    /** Extends the known changes to cover the next reply that the watch has received from the namespace. */
     void cover(FollowReply reply) {
         if (end.getIndex() <= followedIndex) {
             add(reply);
@@ -63,7 +63,7 @@ final class LaterNameChanges implements AutoCloseable {
         followedIndex = reply.getPosition().getIndex();
     }
 
-    /** Extends the history to cover everything that has been committed. Blocks. */
+    /** Extends the known changes to cover everything that has been committed. Blocks. */
     void catchUp() {
         if (!isEndCurrent) {
             // Saves the leader a long search for the last change.

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens below a directory, for one client, at its pace: a few replies of each log are in memory. No thread waits while nothing
- * happens.
+ * Streams the changes below a directory to one client, with back-pressure. It buffers a few replies of each log and
+ * holds no thread while idle.
  */
 public final class WatchCall {
     /** A reply ends at this size, and no change is larger. Clients accept 4 MiB by default. */
@@ -70,7 +70,7 @@ public final class WatchCall {
     @GuardedBy("this")
     private boolean working;
 
-    /** What ends the call. Only the working thread sends, this too. */
+    /** The failure that ends the call. Like all messages, it is sent by the working thread. */
     @GuardedBy("this")
     private @Nullable RuntimeException failure;
 
@@ -184,7 +184,10 @@ public final class WatchCall {
         }
     }
 
-    /** Takes over what has arrived; false if nothing has happened, so that {@link #signal} goes on. */
+    /**
+     * Takes the replies that have arrived. Returns false if nothing has happened, in which case {@link #signal} resumes
+     * the work.
+     */
     private boolean take() {
         synchronized (this) {
             if (!signalled || ended) {

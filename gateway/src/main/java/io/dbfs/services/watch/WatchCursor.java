@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Positions in the logs of all groups as one word, for clients to keep. Its first letter is the version. */
+/** Encodes the positions in the logs of all groups as an opaque cursor for clients. Its first letter is the version. */
 final class WatchCursor {
     private static final String VERSION = "A";
 
@@ -23,7 +23,7 @@ final class WatchCursor {
         return VERSION + Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toByteArray());
     }
 
-    /** @throws FsException EINVAL if it is none */
+    /** @throws FsException EINVAL if the text is not a cursor */
     static Map<Integer, Group> parse(String text) {
         try {
             if (!text.startsWith(VERSION)) {

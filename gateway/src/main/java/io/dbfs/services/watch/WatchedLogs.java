@@ -44,7 +44,7 @@ final class WatchedLogs implements AutoCloseable {
     @GuardedBy("this")
     private final Set<Integer> current = new HashSet<>();
 
-    /** Since the client was last told where it is. */
+    /** The number of ticks since the client last received a cursor. */
     @GuardedBy("this")
     private int cursorTicks;
 
@@ -200,12 +200,15 @@ final class WatchedLogs implements AutoCloseable {
         return current.containsAll(followers.keySet());
     }
 
-    /** Whether the client should be told where it is, though nothing has happened that it sees: old positions are deleted some day. */
+    /**
+     * Whether the client needs a new cursor even without visible changes, because old log positions are eventually
+     * deleted.
+     */
     synchronized boolean isCursorOld() {
         return cursorTicks >= CURSOR_TICKS_MAX;
     }
 
-    /** Where the client is. */
+    /** Returns the cursor of the client's current position. */
     synchronized String cursor() {
         cursorTicks = 0;
         return WatchCursor.format(positions);

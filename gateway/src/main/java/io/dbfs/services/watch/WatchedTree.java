@@ -45,7 +45,10 @@ final class WatchedTree implements AutoCloseable {
     private final LaterNameChanges history;
     private final SharedLimit.Share cacheShare;
 
-    /** Renames are applied as the history reads them. Removed directories stay, because older logs lack their permissions. */
+    /**
+     * Renames are applied as they are read from the log. Removed directories stay, because older logs lack their
+     * permissions.
+     */
     private final Map<InodeId, Directory> cache = new HashMap<>();
 
     /** Cached directories whose permissions may have changed. */
@@ -159,7 +162,7 @@ final class WatchedTree implements AutoCloseable {
             queried.addAll(missing);
             places(missing).forEach(this::remember);
             missing.stream().filter(directory -> !cache.containsKey(directory)).forEach(unplaced::add);
-            // The answer can reflect renames and removals that the history has not read yet.
+            // The answer can reflect renames and removals that have not been read from the log yet.
             history.catchUp();
         }
     }
