@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EndpointCertificate implements Supplier<Credentials> {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointCertificate.class);
-    /** A certificate lasts seven days, so an outage of the supernode has six to end. */
+    /** A certificate is valid for seven days, so daily renewal tolerates a supernode outage of six days. */
     private static final Duration RENEWAL = Duration.ofDays(1);
 
     private static final Duration RETRY = Duration.ofMinutes(1);
@@ -37,7 +37,7 @@ public final class EndpointCertificate implements Supplier<Credentials> {
     private final GroupCalls supernode;
     private final List<String> names;
     private final InstantSource clock;
-    /** One for all certificates, because a handshake asks for the key and the chain separately. */
+    /** All certificates use one key pair, because a handshake requests the key and the chain separately. */
     private final KeyPair keys = Certificates.newKeys();
 
     @GuardedBy("this")

@@ -126,7 +126,7 @@ public final class S3Endpoint implements AutoCloseable {
         expiry.describe(metrics);
     }
 
-    /** Ends running requests, which their clients repeat. To be called before the gateway is closed. */
+    /** Aborts running requests, which their clients retry. It must be called before the gateway is closed. */
     @Override
     public void close() {
         timer.shutdownNow();

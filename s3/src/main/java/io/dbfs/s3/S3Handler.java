@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /** Serves each request on a thread of its own: authenticates it, admits it, runs its operation, and reports the result. Thread-safe. */
 final class S3Handler extends Handler.Abstract {
-    /** Concurrent requests of all users. One user can have half of them, and is then told to slow down. */
+    /** The limit on concurrent requests. A user who exceeds half of it gets SlowDown. */
     static final int REQUESTS_MAX = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);

@@ -7,7 +7,7 @@ import java.util.zip.Checksum;
 
 /** CRC-64/NVME, the default checksum of the AWS CLI. It processes eight bytes in each step ("slicing-by-8"). Not thread-safe. */
 final class Crc64Nvme implements Checksum {
-    /** With its bits reversed. */
+    /** The polynomial, with its bits reversed. */
     static final long POLYNOMIAL = 0x9A6C9329AC4BC9B5L;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

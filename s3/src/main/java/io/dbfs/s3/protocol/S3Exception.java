@@ -30,7 +30,7 @@ public final class S3Exception extends RuntimeException {
         return new S3Exception(S3Error.INVALID_ARGUMENT, name + ": " + value + " (expected: " + expected + ")");
     }
 
-    /** Translates a failure of the filesystem. Those that may pass become errors that clients retry. */
+    /** Translates a failure of the filesystem. Transient failures become errors that clients retry. */
     public static S3Exception of(FsException failure) {
         S3Error error = switch (failure.errno()) {
             case EACCES, EPERM, EROFS -> S3Error.ACCESS_DENIED;

@@ -8,9 +8,9 @@ import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpDateTime;
 
 /**
- * What conditional requests compare (RFC 9110, section 13).
+ * The values that conditional requests compare (RFC 9110, section 13).
  *
- * @param etag without quotes
+ * @param etag the ETag without quotes
  */
 public record Validators(String etag, Instant modified) {
     /** The result of the conditions of a read. */

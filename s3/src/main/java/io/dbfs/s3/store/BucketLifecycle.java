@@ -61,10 +61,10 @@ public record BucketLifecycle(Bucket bucket) {
     }
 
     /**
-     * Tells other endpoints that this one applies the rules now, unless one has done so within an interval. Two may still do it at
-     * once, which is harmless.
+     * Claims the next run of the rules, unless an endpoint has done so within the interval. Two endpoints may still run
+     * at once, which is harmless.
      *
-     * @return the supernode's time, which the change has left as the ctime of the bucket; empty if the rules are not due
+     * @return the supernode's time, taken from the bucket's new ctime; empty if the rules are not due
      */
     public Optional<Instant> claim(Instant now, Duration interval) {
         UserTree tree = bucket.tree();

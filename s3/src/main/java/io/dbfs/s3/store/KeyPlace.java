@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a key leads.
+ * The result of resolving a key.
  *
- * @param parents the directories on its path that exist, starting with the bucket
+ * @param parents the existing directories on its path, starting with the bucket
  * @param next the entry of the last parent on that path, if there is one
  */
 record KeyPlace(ObjectKey key, List<Attributes> parents, Optional<Attributes> next) {

@@ -3,7 +3,7 @@ package io.dbfs.s3.store;
 import io.dbfs.services.path.FilePath;
 
 /**
- * Where a new object goes.
+ * The destination of a new object.
  *
  * @param ownerOnly whether only its owner may read it
  */

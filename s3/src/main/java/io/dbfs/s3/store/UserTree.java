@@ -34,7 +34,7 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
     static final int UMASK = 022;
 
     static final int DIRECTORY_MODE = 0777;
-    /** For buckets and the ACL "private". Unlike a umask, the mode also limits a default ACL. */
+    /** The mode for buckets and for the ACL "private". Unlike a umask, it also limits a default ACL. */
     private static final int PRIVATE_DIRECTORY_MODE = 0700;
 
     private static final int PAGE_ENTRIES = 1000;

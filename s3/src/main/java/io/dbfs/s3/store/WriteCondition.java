@@ -6,13 +6,13 @@ import io.dbfs.s3.protocol.Validators;
 import java.util.Optional;
 
 /**
- * What a write or deletion requires of the existing object.
+ * The precondition of a write or deletion.
  *
  * @param mustBeNew {@code If-None-Match: *}
  * @param etags the value of {@code If-Match}
  */
 public record WriteCondition(boolean mustBeNew, Optional<String> etags) {
-    public static final WriteCondition NONE = new WriteCondition(false, Optional.empty());
+    public static final WriteCondition NONE = new WriteCondition(/* mustBeNew= */ false, Optional.empty());
 
     public static WriteCondition of(S3Request request) {
         Optional<String> noneMatch = request.header("if-none-match");
