@@ -31,7 +31,7 @@ public final class ChangeLogs implements AutoCloseable {
     private static final int LATER_CHANGE_BYTES = 400;
 
     /** The later name changes of all watches together use at most 25 % of the heap. */
-    private final Semaphore historyCapacity =
+    private final Semaphore laterChangesCapacity =
             new Semaphore((int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / LATER_CHANGE_BYTES));
 
     private final WatchCaches caches = WatchCaches.forHeap(Runtime.getRuntime().maxMemory());
@@ -61,8 +61,8 @@ public final class ChangeLogs implements AutoCloseable {
         return namespace;
     }
 
-    Semaphore historyCapacity() {
-        return historyCapacity;
+    Semaphore laterChangesCapacity() {
+        return laterChangesCapacity;
     }
 
     WatchCaches caches() {

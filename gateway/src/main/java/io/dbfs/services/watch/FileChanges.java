@@ -68,7 +68,7 @@ final class FileChanges implements AutoCloseable {
         if (!files.isEmpty()) {
             // A file may have lost a name since the change, and a write may follow a chmod that the watch has not
             // reached.
-            tree.history().catchUp();
+            tree.laterChanges().catchUp();
             tree.refresh();
         }
         tree.load(directories);
@@ -188,8 +188,8 @@ final class FileChanges implements AutoCloseable {
             return current;
         }
         List<NameInDirectory> former = change.getType() == InodeType.DIRECTORY
-                ? tree.history().formerName(inode).stream().toList()
-                : tree.history().formerNames(inode, change.getTimeNanos());
+                ? tree.laterChanges().formerName(inode).stream().toList()
+                : tree.laterChanges().formerNames(inode, change.getTimeNanos());
         return Iterators.limit(visible(former), 1);
     }
 

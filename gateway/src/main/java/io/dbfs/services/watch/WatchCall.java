@@ -108,7 +108,7 @@ public final class WatchCall {
             ServerCallStreamObserver<WatchReply> client,
             Executor threads,
             Function<RuntimeException, RuntimeException> failures) {
-        this.tree = new WatchedTree(target, logs.namespace(), logs.historyCapacity(), logs.caches());
+        this.tree = new WatchedTree(target, logs.namespace(), logs.laterChangesCapacity(), logs.caches());
         this.changes = new FileChanges(
                 tree, logs.namespace(), logs.caches().earlyWrites().newShare());
         this.uid = target.user().uid();
@@ -261,7 +261,7 @@ public final class WatchCall {
         next.ifPresent(received -> {
             pending.remove(received);
             if (received.group == GroupLogs.NAMES) {
-                tree.history().cover(received.reply);
+                tree.laterChanges().cover(received.reply);
                 hasNamespacePosition = true;
             }
             changes.prepare(received.reply.getChangesList());
@@ -288,7 +288,7 @@ public final class WatchCall {
                 bytes += event.getSerializedSize();
             }
             if (!from.events.hasNext()) {
-                tree.history().pass(all.get(from.done++));
+                tree.laterChanges().pass(all.get(from.done++));
                 from.events = null;
             }
         }

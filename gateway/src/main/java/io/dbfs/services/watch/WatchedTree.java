@@ -42,7 +42,7 @@ final class WatchedTree implements AutoCloseable {
     private final WatchTarget target;
     private final Permissions permissions;
     private final InodeId top;
-    private final LaterNameChanges history;
+    private final LaterNameChanges laterChanges;
     private final SharedLimit.Share cacheShare;
 
     /**
@@ -63,17 +63,17 @@ final class WatchedTree implements AutoCloseable {
     private record Directory(NameInDirectory name, boolean isListable) {}
 
     /** @throws FsException if the user cannot list the directory */
-    WatchedTree(WatchTarget target, NamespaceLog log, Semaphore historyCapacity, WatchCaches caches) {
+    WatchedTree(WatchTarget target, NamespaceLog log, Semaphore laterChangesCapacity, WatchCaches caches) {
         this.target = target;
         permissions = new Permissions(target.fileSystem());
         top = target.resolver().get();
         cacheShare = caches.directories().newShare();
-        history =
-                new LaterNameChanges(log, historyCapacity, caches.formerNames().newShare(), this::directoryChanged);
+        laterChanges = new LaterNameChanges(
+                log, laterChangesCapacity, caches.formerNames().newShare(), this::directoryChanged);
     }
 
-    LaterNameChanges history() {
-        return history;
+    LaterNameChanges laterChanges() {
+        return laterChanges;
     }
 
     InodeId top() {
@@ -163,7 +163,7 @@ final class WatchedTree implements AutoCloseable {
             places(missing).forEach(this::remember);
             missing.stream().filter(directory -> !cache.containsKey(directory)).forEach(unplaced::add);
             // The answer can reflect renames and removals that have not been read from the log yet.
-            history.catchUp();
+            laterChanges.catchUp();
         }
     }
 
@@ -178,7 +178,7 @@ final class WatchedTree implements AutoCloseable {
                     missing.add(directory);
                 }
                 latestName(directory).ifPresent(name -> next.add(name.directory()));
-                history.formerName(directory).ifPresent(name -> next.add(name.directory()));
+                laterChanges.formerName(directory).ifPresent(name -> next.add(name.directory()));
             }
         }
         return missing;
@@ -196,14 +196,15 @@ final class WatchedTree implements AutoCloseable {
     }
 
     private Optional<NameInDirectory> latestName(InodeId directory) {
-        return history.removal(directory)
+        return laterChanges
+                .removal(directory)
                 .map(NameInDirectory::removedBy)
                 .or(() -> Optional.ofNullable(cache.get(directory)).map(Directory::name))
                 .or(() -> unplaced.contains(directory) ? Optional.of(STAGED) : Optional.empty());
     }
 
     private Optional<NameInDirectory> nameAtPosition(InodeId directory) {
-        return history.formerName(directory).or(() -> latestName(directory));
+        return laterChanges.formerName(directory).or(() -> latestName(directory));
     }
 
     /**
@@ -299,7 +300,7 @@ final class WatchedTree implements AutoCloseable {
 
     private boolean isListable(InodeId directory) {
         ServiceUser user = target.user();
-        Optional<Change> removal = history.removal(directory);
+        Optional<Change> removal = laterChanges.removal(directory);
         if (user.isRoot()
                 || removal.filter(change -> change.getUid() == user.uid()).isPresent()) {
             return true;
@@ -322,7 +323,7 @@ final class WatchedTree implements AutoCloseable {
 
     @Override
     public void close() {
-        history.close();
+        laterChanges.close();
         cacheShare.close();
     }
 }

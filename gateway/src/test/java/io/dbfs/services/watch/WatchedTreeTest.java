@@ -56,7 +56,7 @@ final class WatchedTreeTest {
             BiFunction<ServiceUser, Semaphore, String> replay = (user, capacity) -> {
                 WatchTarget root = new WatchTarget(mount, user, new FilePath(List.of()), () -> InodeId.ROOT);
                 try (WatchedTree tree = new WatchedTree(root, logs.namespace(), capacity, logs.caches())) {
-                    tree.history().cover(oldLog.build());
+                    tree.laterChanges().cover(oldLog.build());
                     tree.refresh();
                     return tree.entry(new NameInDirectory(gone, Name.of("f")))
                             .orElseThrow()
