@@ -24,7 +24,7 @@ final class AdministratorAccount implements ConsoleAccount {
     private final AdminClient admin;
     private final Supplier<AdminClient> snapshotClients;
     private final SystemPages pages;
-    private final SystemActions orders;
+    private final SystemActions actions;
     private final QuotaActions quotas;
     private final FilesAccount files;
     private final BooleanSupplier isRevoked;
@@ -53,7 +53,7 @@ final class AdministratorAccount implements ConsoleAccount {
         admin = new AdminClient(supernodes, TIMEOUT, security);
         snapshotClients = () -> new AdminClient(supernodes, SNAPSHOT_TIMEOUT, security);
         pages = new SystemPages(admin, shared);
-        orders = new SystemActions(admin);
+        actions = new SystemActions(admin);
         quotas = new QuotaActions(admin.quotas(), shared.owners());
         files = new FilesAccount(
                 name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners(), shared.snapshots());
@@ -104,20 +104,20 @@ final class AdministratorAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageAction order) {
+    public String execute(PageAction pageAction) {
         requireWritable();
         requireNotRevoked();
-        return switch (order.page()) {
-            case FILES -> files.execute(order);
-            case SNAPSHOTS -> Refused.from(() -> executeOnSnapshots(order));
-            case QUOTAS -> Refused.from(() -> quotas.execute(order));
-            default -> Refused.from(() -> orders.execute(order));
+        return switch (pageAction.page()) {
+            case FILES -> files.execute(pageAction);
+            case SNAPSHOTS -> Refused.from(() -> executeOnSnapshots(pageAction));
+            case QUOTAS -> Refused.from(() -> quotas.execute(pageAction));
+            default -> Refused.from(() -> actions.execute(pageAction));
         };
     }
 
-    private String executeOnSnapshots(PageAction order) {
+    private String executeOnSnapshots(PageAction pageAction) {
         try (AdminClient client = snapshotClients.get()) {
-            return new SnapshotActions(client.snapshots(), System::nanoTime).execute(order);
+            return new SnapshotActions(client.snapshots(), System::nanoTime).execute(pageAction);
         }
     }
 

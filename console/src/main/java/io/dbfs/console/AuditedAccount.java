@@ -30,22 +30,26 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
             "inodes");
 
     @Override
-    public String execute(PageAction order) {
+    public String execute(PageAction pageAction) {
         try {
-            String result = account.execute(order);
-            add(order, AuditLog.DONE);
+            String result = account.execute(pageAction);
+            add(pageAction, AuditLog.DONE);
             return result;
         } catch (RuntimeException e) {
-            add(order, String.valueOf(e.getMessage()));
+            add(pageAction, String.valueOf(e.getMessage()));
             throw e;
         }
     }
 
-    private void add(PageAction order, String outcome) {
+    private void add(PageAction pageAction, String outcome) {
         String subject = SUBJECTS.stream()
-                .flatMap(name -> order.arguments().find(name).stream())
+                .flatMap(name -> pageAction.arguments().find(name).stream())
                 .collect(Collectors.joining(" "));
-        log.add(new AuditLog.Source(identity, null), order.page().text() + ": " + order.action(), subject, outcome);
+        log.add(
+                new AuditLog.Source(identity, null),
+                pageAction.page().text() + ": " + pageAction.action(),
+                subject,
+                outcome);
     }
 
     @Override

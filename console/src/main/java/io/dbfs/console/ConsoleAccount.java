@@ -23,7 +23,7 @@ public interface ConsoleAccount extends AutoCloseable {
     String read(PageQuery query);
 
     /** Does what the command does, under the same conditions; returns a JSON object. */
-    String execute(PageAction order);
+    String execute(PageAction pageAction);
 
     /**
      * Reads a part of a file.

@@ -22,7 +22,7 @@ final class ConsoleApi {
 
     private static final WebReply DONE = WebReply.json("{}");
     /** Not a refusal, which browsers would report as an error of the page. */
-    private static final WebReply NOBODY = WebReply.json("{\"name\":null}");
+    private static final WebReply NO_SESSION = WebReply.json("{\"name\":null}");
 
     /** Browsers report a refusal as an error of the page, and do not show its reason to scripts that follow a page. */
     private static final WebReply LOGGED_OUT = PageStream.only("logout");
@@ -75,7 +75,7 @@ final class ConsoleApi {
         }
         Optional<ConsoleSession> known = request.cookie(COOKIE).flatMap(sessions::find);
         if (aboutSession && request.method().equals("GET")) {
-            known.map(ConsoleApi::describe).orElse(NOBODY).send(exchange);
+            known.map(ConsoleApi::describe).orElse(NO_SESSION).send(exchange);
             return;
         }
         if (known.isEmpty() && request.wantsEvents()) {

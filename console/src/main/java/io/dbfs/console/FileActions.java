@@ -15,10 +15,10 @@ final class FileActions {
     private FileActions() {}
 
     /** Returns a JSON object. */
-    static String execute(FilesClient client, PageAction order) {
-        PageArguments arguments = order.arguments();
+    static String execute(FilesClient client, PageAction pageAction) {
+        PageArguments arguments = pageAction.arguments();
         JsonObject done = new JsonObject();
-        switch (order.action()) {
+        switch (pageAction.action()) {
             case "make_directory" ->
                 done.addProperty(
                         "inode",
@@ -49,7 +49,7 @@ final class FileActions {
             default ->
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST,
-                        "action: " + order.action()
+                        "action: " + pageAction.action()
                                 + " (expected: make_directory, delete, rename, tag, upload, cancel, restore or cancel_restore)");
         }
         return done.toString();

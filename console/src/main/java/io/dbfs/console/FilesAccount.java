@@ -93,14 +93,15 @@ final class FilesAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageAction order) {
-        if (order.page() != ConsolePage.FILES) {
-            throw new ConsoleRefusal(Refused.FORBIDDEN, order.page().text() + " is available to administrators only");
+    public String execute(PageAction pageAction) {
+        if (pageAction.page() != ConsolePage.FILES) {
+            throw new ConsoleRefusal(
+                    Refused.FORBIDDEN, pageAction.page().text() + " is available to administrators only");
         }
-        return Refused.from(() -> switch (order.action()) {
-            case "restore" -> restore(client(), order.arguments());
-            case "cancel_restore" -> restores.cancel(order.arguments().text("id"));
-            default -> FileActions.execute(client(), order);
+        return Refused.from(() -> switch (pageAction.action()) {
+            case "restore" -> restore(client(), pageAction.arguments());
+            case "cancel_restore" -> restores.cancel(pageAction.arguments().text("id"));
+            default -> FileActions.execute(client(), pageAction);
         });
     }
 

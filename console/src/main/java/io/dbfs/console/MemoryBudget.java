@@ -19,7 +19,7 @@ final class MemoryBudget {
     /** One account leaves room for the longest listing of another. */
     private static final int ACCOUNT_BYTES_MAX = 16 << 20;
 
-    private final Duration patience;
+    private final Duration timeout;
     private final LongSupplier nanoTime;
 
     @GuardedBy("this")
@@ -33,9 +33,9 @@ final class MemoryBudget {
         WebReply run() throws IOException;
     }
 
-    /** @param patience how long a request waits for memory */
-    MemoryBudget(Duration patience, LongSupplier nanoTime) {
-        this.patience = patience;
+    /** @param timeout how long a request waits for memory */
+    MemoryBudget(Duration timeout, LongSupplier nanoTime) {
+        this.timeout = timeout;
         this.nanoTime = nanoTime;
     }
 
@@ -59,7 +59,7 @@ final class MemoryBudget {
     }
 
     private synchronized void reserve(String account, int bytes) throws InterruptedException {
-        long deadline = nanoTime.getAsLong() + patience.toNanos();
+        long deadline = nanoTime.getAsLong() + timeout.toNanos();
         while (usedBytes + bytes > BYTES_MAX || bytesByAccount.getOrDefault(account, 0) + bytes > ACCOUNT_BYTES_MAX) {
             long leftNanos = deadline - nanoTime.getAsLong();
             if (leftNanos <= 0) {

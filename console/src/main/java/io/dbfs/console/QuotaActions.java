@@ -20,12 +20,12 @@ record QuotaActions(QuotaAdmin quotas, Supplier<OwnerNames> names) {
     private static final long ID_MAX = 0xFFFF_FFFEL;
 
     /** Returns a JSON object. */
-    String execute(PageAction order) {
-        PageArguments arguments = order.arguments();
-        QuotaAdmin.Changed changed = switch (order.action()) {
+    String execute(PageAction pageAction) {
+        PageArguments arguments = pageAction.arguments();
+        QuotaAdmin.Changed changed = switch (pageAction.action()) {
             case "set" -> set(arguments);
             case "remove" -> quotas.remove(subject(arguments));
-            default -> throw invalid("action", order.action(), "set or remove");
+            default -> throw invalid("action", pageAction.action(), "set or remove");
         };
         return JsonText.tree(changed).toString();
     }

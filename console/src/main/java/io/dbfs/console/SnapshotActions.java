@@ -20,9 +20,9 @@ record SnapshotActions(SnapshotAdmin snapshots, LongSupplier nanoTime) {
     private static final Duration ESTIMATE_TIME_MAX = Duration.ofSeconds(6);
 
     /** Returns a JSON object. */
-    String execute(PageAction order) {
-        PageArguments arguments = order.arguments();
-        Object result = switch (order.action()) {
+    String execute(PageAction pageAction) {
+        PageArguments arguments = pageAction.arguments();
+        Object result = switch (pageAction.action()) {
             case "create" -> snapshots.create(arguments.find("name").filter(name -> !name.isEmpty()));
             case "estimate" -> snapshots.estimateDeletion(names(arguments), timeLimit());
             case "delete" -> snapshots.delete(names(arguments));
@@ -30,7 +30,7 @@ record SnapshotActions(SnapshotAdmin snapshots, LongSupplier nanoTime) {
             default ->
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST,
-                        "action: " + order.action() + " (expected: create, estimate, delete or schedule)");
+                        "action: " + pageAction.action() + " (expected: create, estimate, delete or schedule)");
         };
         return JsonText.tree(result).toString();
     }

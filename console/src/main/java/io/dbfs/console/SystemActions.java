@@ -30,9 +30,9 @@ record SystemActions(AdminClient admin) {
     private static final long ID_MAX = 0xFFFF_FFFEL;
 
     /** Returns a JSON object. */
-    String execute(PageAction order) {
-        PageArguments arguments = order.arguments();
-        JsonElement done = switch (order.page().text() + " " + order.action()) {
+    String execute(PageAction pageAction) {
+        PageArguments arguments = pageAction.arguments();
+        JsonElement done = switch (pageAction.page().text() + " " + pageAction.action()) {
             case "status mute" ->
                 done(() -> admin.health()
                         .mute(arguments.text("code"), arguments.find("subject").orElse(""), minutes(arguments)));
@@ -64,8 +64,8 @@ record SystemActions(AdminClient admin) {
             default ->
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST,
-                        "action: " + order.action() + " is not supported on the page "
-                                + order.page().text());
+                        "action: " + pageAction.action() + " is not supported on the page "
+                                + pageAction.page().text());
         };
         return done.toString();
     }

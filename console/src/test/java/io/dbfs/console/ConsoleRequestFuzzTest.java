@@ -78,7 +78,7 @@ public final class ConsoleRequestFuzzTest {
         }
 
         @Override
-        public String execute(PageAction order) {
+        public String execute(PageAction pageAction) {
             return "{}";
         }
 

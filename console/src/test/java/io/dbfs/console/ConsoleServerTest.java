@@ -125,7 +125,7 @@ final class ConsoleServerTest {
         nanos.addAndGet(ConsoleSessions.IDLE_MAX.toNanos());
         assertEquals(401, send(login.in(request("/api/status"))).statusCode());
         assertEquals(401, send(login.onPage(post("/api/nodes", DRAIN))).statusCode());
-        assertEquals(List.of(), account.orders);
+        assertEquals(List.of(), account.actions);
     }
 
     @Test
@@ -147,14 +147,14 @@ final class ConsoleServerTest {
                         .statusCode());
         HttpRequest.Builder form = login.onPage(request("/api/nodes")).POST(BodyPublishers.ofString(DRAIN));
         assertEquals(400, send(form.header("Content-Type", "text/plain")).statusCode());
-        assertEquals(List.of(), account.orders);
+        assertEquals(List.of(), account.actions);
         assertEquals(200, send(login.onPage(post("/api/nodes", DRAIN))).statusCode());
         assertEquals(
                 List.of(new PageAction(
                         ConsolePage.NODES,
                         "drain",
                         new PageArguments(Map.of("action", "drain", "cluster", "first", "node", "disk1")))),
-                account.orders);
+                account.actions);
     }
 
     @Test

@@ -82,7 +82,7 @@ final class FilesAccountTest {
                 .getAsJsonObject();
     }
 
-    private static JsonObject order(String action, String... arguments) {
+    private static JsonObject pageAction(String action, String... arguments) {
         return JsonParser.parseString(account.execute(new PageAction(ConsolePage.FILES, action, arguments(arguments))))
                 .getAsJsonObject();
     }
@@ -95,13 +95,13 @@ final class FilesAccountTest {
 
     @Test
     void namesAreBytes() {
-        order("make_directory", "path", "/bytes/%FF%0A%20");
+        pageAction("make_directory", "path", "/bytes/%FF%0A%20");
         assertEquals(List.of("/bytes/%FF%0A%20"), names("/bytes"));
-        order("rename", "path", "/bytes/%FF%0A%20", "to", "/bytes/%22%2525");
+        pageAction("rename", "path", "/bytes/%FF%0A%20", "to", "/bytes/%22%2525");
         assertEquals(List.of("/bytes/%22%2525"), names("/bytes"));
         assertEquals(
                 2,
-                order("delete", "path", "/bytes", "recursive", "true")
+                pageAction("delete", "path", "/bytes", "recursive", "true")
                         .get("deleted")
                         .getAsInt());
         assertThrows(ConsoleRefusal.class, () -> names("/bytes"));
@@ -112,7 +112,7 @@ final class FilesAccountTest {
         // Each of these bytes takes nine characters of an entry.
         String directory = "/long" + ("/" + "%01".repeat(250)).repeat(15);
         for (int i = 0; i < 230; i++) {
-            order("make_directory", "path", directory + "/" + i + "%C3%A9");
+            pageAction("make_directory", "path", directory + "/" + i + "%C3%A9");
         }
 
         String text = account.read(new PageQuery(ConsolePage.FILES, arguments("path", directory)));
@@ -132,7 +132,7 @@ final class FilesAccountTest {
     void aFileIsWrittenAndReadInParts() {
         byte[] content = new byte[3_000_000];
         new SplittableRandom(1).nextBytes(content);
-        String transfer = order("upload", "path", "/parts", "size", "3000000", "modified_millis", "1000")
+        String transfer = pageAction("upload", "path", "/parts", "size", "3000000", "modified_millis", "1000")
                 .get("transfer")
                 .getAsString();
         account.writeFile(transfer, 0, Arrays.copyOf(content, 1_000_000), false);
@@ -151,7 +151,7 @@ final class FilesAccountTest {
         assertEquals(3_000_000, middle.size());
         assertEquals(500_000, account.readFile("/parts", 2_500_000, 1_000_000).bytes().length);
         assertEquals(middle.version(), account.readFile("/parts", 0, 1).version());
-        String changed = order("upload", "path", "/parts", "size", "0", "modified_millis", "0", "replace", "true")
+        String changed = pageAction("upload", "path", "/parts", "size", "0", "modified_millis", "0", "replace", "true")
                 .get("transfer")
                 .getAsString();
         account.writeFile(changed, 0, new byte[0], true);
@@ -163,7 +163,7 @@ final class FilesAccountTest {
         String cursor = read(ConsolePage.CHANGES, "path", "/", "seconds", "0")
                 .get("cursor")
                 .getAsString();
-        order("make_directory", "path", "/changed");
+        pageAction("make_directory", "path", "/changed");
         JsonObject news = read(ConsolePage.CHANGES, "path", "/", "cursor", cursor);
         assertTrue(news.getAsJsonArray("changes").toString().contains("\"path\":\"/changed\""), news::toString);
         JsonObject none = read(
@@ -177,8 +177,8 @@ final class FilesAccountTest {
 
     @Test
     void filesAreTaggedAndFound() {
-        order("make_directory", "path", "/found/Report");
-        order("tag", "path", "/found/Report", "name", "status", "value", "final");
+        pageAction("make_directory", "path", "/found/Report");
+        pageAction("tag", "path", "/found/Report", "name", "status", "value", "final");
         assertEquals(
                 "final",
                 read(ConsolePage.FILE, "path", "/found/Report")

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** An account in memory: every page says its own name, followed by a filling. */
 final class RecordingAccount implements ConsoleAccount {
     volatile boolean revoked;
-    final List<PageAction> orders = new CopyOnWriteArrayList<>();
+    final List<PageAction> actions = new CopyOnWriteArrayList<>();
     final AtomicInteger closes = new AtomicInteger();
     final AtomicInteger reads = new AtomicInteger();
     private final String filling;
@@ -49,11 +49,11 @@ final class RecordingAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageAction order) {
-        if (order.arguments().text("node").equals("last")) {
+    public String execute(PageAction pageAction) {
+        if (pageAction.arguments().text("node").equals("last")) {
             throw new ConsoleRefusal(409, "the others cannot hold its chunks");
         }
-        orders.add(order);
+        actions.add(pageAction);
         return "{}";
     }
 

@@ -105,7 +105,7 @@ final class TokenLoginTest {
         return account.read(new PageQuery(page, new PageArguments(Map.of())));
     }
 
-    private static PageAction order(String action, String node, int minutes) {
+    private static PageAction pageAction(String action, String node, int minutes) {
         return new PageAction(
                 ConsolePage.NODES,
                 action,
@@ -118,10 +118,10 @@ final class TokenLoginTest {
         try (ConsoleAccount account = login.open(token)) {
             assertTrue(read(account, ConsolePage.STATUS).contains(supernode.address()));
             assertEquals("{\"clusters\":[],\"nodes\":[]}", read(account, ConsolePage.NODES));
-            PageAction order = order("drain", "disk1", 0);
+            PageAction pageAction = pageAction("drain", "disk1", 0);
             assertEquals(
                     "cluster first has no node named disk1",
-                    assertThrows(ConsoleRefusal.class, () -> account.execute(order))
+                    assertThrows(ConsoleRefusal.class, () -> account.execute(pageAction))
                             .getMessage());
             awaitAudited(account, "nodes: drain", "first disk1", "cluster first has no node named disk1");
             assertEquals(
@@ -181,13 +181,13 @@ final class TokenLoginTest {
             JsonObject last = node(account).orElseThrow();
             assertNotEquals(cluster.leaderAddress(), last.get("address").getAsString());
             String name = last.get("name").getAsString();
-            account.execute(order("drain", name, 0));
+            account.execute(pageAction("drain", name, 0));
             awaitNode(account, node -> node.get("draining").getAsBoolean());
-            account.execute(order("undrain", name, 0));
+            account.execute(pageAction("undrain", name, 0));
             awaitNode(account, node -> !node.get("draining").getAsBoolean());
-            account.execute(order("maintenance", name, 60));
+            account.execute(pageAction("maintenance", name, 60));
             awaitNode(account, node -> node.get("maintenance_seconds").getAsLong() > 0);
-            account.execute(order("maintenance", name, 0));
+            account.execute(pageAction("maintenance", name, 0));
             awaitNode(account, node -> node.get("maintenance_seconds").getAsLong() == 0);
             awaitAudited(account, "nodes: drain", "first " + name, AuditLog.DONE);
         }
@@ -277,10 +277,10 @@ final class TokenLoginTest {
         try (ConsoleAccount account = login.open(link)) {
             assertTrue(read(account, ConsolePage.STATUS).contains(supernode.address()));
             for (ConsolePage page : ConsolePage.values()) {
-                PageAction order = new PageAction(page, "create", new PageArguments(Map.of()));
+                PageAction pageAction = new PageAction(page, "create", new PageArguments(Map.of()));
                 assertEquals(
                         Refused.FORBIDDEN,
-                        assertThrows(ConsoleRefusal.class, () -> account.execute(order))
+                        assertThrows(ConsoleRefusal.class, () -> account.execute(pageAction))
                                 .status());
             }
             assertEquals(

@@ -22,7 +22,7 @@ public final class Gateway implements AutoCloseable {
 
     /** {@link #start(GatewayConfig, RefusedCalls)} that only logs refused calls. */
     public static Gateway start(GatewayConfig config) throws IOException {
-        return start(config, RefusedCalls.NOT_NOTED);
+        return start(config, RefusedCalls.IGNORED);
     }
 
     /**

@@ -87,7 +87,7 @@ abstract class GatewaySystem {
     /** A gateway whose clients must not be slow for longer while others wait. */
     Gateway newGateway(int runningMax, int waitingMax, Duration stallTimeout) throws IOException {
         GatewayConfig config = config(runningMax, waitingMax);
-        return closed(Gateway.start(config, new GatewayServices(config, stallTimeout), RefusedCalls.NOT_NOTED));
+        return closed(Gateway.start(config, new GatewayServices(config, stallTimeout), RefusedCalls.IGNORED));
     }
 
     /** Returns the operations and the filesystem of another gateway. */

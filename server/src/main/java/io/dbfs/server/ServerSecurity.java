@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class ServerSecurity implements AutoCloseable {
     private final Optional<SecurityDirectory> directory;
     private final SystemIdentity system = new SystemIdentity();
-    private final List<CertificateRenewer> keepers = new ArrayList<>();
+    private final List<CertificateRenewer> renewers = new ArrayList<>();
 
     /** @param schema of the server's role */
     ServerSecurity(Schema schema, Path file) {
@@ -56,16 +56,16 @@ final class ServerSecurity implements AutoCloseable {
      *
      * @param supernodes returns host:port of each known supernode process
      */
-    void keep(Supplier<List<String>> supernodes, Role... roles) throws IOException {
+    void startRenewal(Supplier<List<String>> supernodes, Role... roles) throws IOException {
         if (directory.isPresent()) {
             for (Role role : roles) {
-                keepers.add(CertificateRenewer.start(directory.get(), role, supernodes, system));
+                renewers.add(CertificateRenewer.start(directory.get(), role, supernodes, system));
             }
         }
     }
 
     @Override
     public void close() {
-        keepers.forEach(CertificateRenewer::close);
+        renewers.forEach(CertificateRenewer::close);
     }
 }

@@ -147,7 +147,7 @@ public final class Servers {
                 config.dataDir(),
                 () -> SupernodeServer.start(config, security.open(Role.SUPERNODE), security.of(Role.SUPERNODE)));
         server.describe(metrics.of(Role.SUPERNODE));
-        security.keep(server::addresses, Role.SUPERNODE);
+        security.startRenewal(server::addresses, Role.SUPERNODE);
         AutoCloseable started;
         try {
             started = companion.start(server);
@@ -197,7 +197,7 @@ public final class Servers {
                         security.open(Role.NODE)));
         server.describe(metrics.of(Role.NODE));
         files.describe(metrics.of(Role.GATEWAY));
-        security.keep(files::supernodes, Role.NODE, Role.GATEWAY);
+        security.startRenewal(files::supernodes, Role.NODE, Role.GATEWAY);
         if (s3.isPresent()) {
             s3.get().start(metrics.of(Role.GATEWAY));
         }
@@ -227,7 +227,7 @@ public final class Servers {
         ServerMetrics metrics = new ServerMetrics(GatewaySettings.SCHEMA, file, security, Role.GATEWAY);
         Gateway gateway = Gateway.start(config, files, new AuditedCalls(audit));
         gateway.describe(metrics.of(Role.GATEWAY));
-        security.keep(config::supernodes, Role.GATEWAY);
+        security.startRenewal(config::supernodes, Role.GATEWAY);
         if (s3.isPresent()) {
             s3.get().start(metrics.of(Role.GATEWAY));
         }

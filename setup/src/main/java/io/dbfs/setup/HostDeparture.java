@@ -47,7 +47,7 @@ public final class HostDeparture {
     private final Path clientFile;
     private final SecurityDirectory certificates;
     private final boolean force;
-    private final Duration patience;
+    private final Duration drainTimeout;
     private final BiConsumer<String, String> steps;
 
     /** API addresses of the supernode's processes; those on other hosts, once they are known. */
@@ -55,15 +55,15 @@ public final class HostDeparture {
 
     /**
      * @param force whether refusals of the system are ignored
-     * @param patience how long the other nodes may take to copy the host's data
+     * @param drainTimeout how long the other nodes may take to copy the host's data
      * @param steps receives each completed step as an action, such as {@code stopped}, and its subject
      */
-    public HostDeparture(Path config, boolean force, Duration patience, BiConsumer<String, String> steps) {
+    public HostDeparture(Path config, boolean force, Duration drainTimeout, BiConsumer<String, String> steps) {
         this.config = config;
         this.clientFile = config.resolve("client.yaml");
         this.certificates = new SecurityDirectory(config.resolve("security"));
         this.force = force;
-        this.patience = patience;
+        this.drainTimeout = drainTimeout;
         this.steps = steps;
     }
 
@@ -102,7 +102,7 @@ public final class HostDeparture {
         }
         for (Role role : Role.values()) {
             if (Files.exists(certificates.of(role))) {
-                giveUp(role, isOut);
+                revokeAndDelete(role, isOut);
             }
         }
         if (isOut) {
@@ -178,7 +178,7 @@ public final class HostDeparture {
                 List<ClusterNode> leaving = listed(admin, nodes);
                 leaving.forEach(node -> admin.nodes().remove(node));
                 leaving.forEach(node -> steps.accept("copying", "the data of node " + node.name() + " to the others"));
-                if (!Polling.await(() -> listed(admin, nodes).isEmpty(), patience)) {
+                if (!Polling.await(() -> listed(admin, nodes).isEmpty(), drainTimeout)) {
                     throw CommandFailure.failed(
                             "the other nodes have not copied all data of this host yet: run this again to keep waiting");
                 }
@@ -197,7 +197,7 @@ public final class HostDeparture {
     }
 
     /** Has a certificate revoked, and deletes it. */
-    private void giveUp(Role role, boolean isOut) throws IOException {
+    private void revokeAndDelete(Role role, boolean isOut) throws IOException {
         if (certificates.has(role)) {
             boolean unused = agreed(() -> {
                 try (AdminClient admin = connect(role)) {

@@ -72,8 +72,8 @@ public final class LostText {
 
     private static String copies(LostReport.Chunk chunk) {
         String damaged = nodes("damaged or missing on ", chunk.damagedOn());
-        String silent = nodes("unreachable: ", chunk.silentOn());
-        return damaged + (damaged.isEmpty() || silent.isEmpty() ? "" : "; ") + silent;
+        String unreachable = nodes("unreachable: ", chunk.silentOn());
+        return damaged + (damaged.isEmpty() || unreachable.isEmpty() ? "" : "; ") + unreachable;
     }
 
     private static String nodes(String what, List<Integer> nodes) {

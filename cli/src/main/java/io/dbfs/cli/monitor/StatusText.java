@@ -42,9 +42,9 @@ public record StatusText(Ansi colours) {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     public String render(GetStatusReply status) {
-        boolean led = !Refusals.refused(status.getRefusal());
+        boolean fromLeader = !Refusals.refused(status.getRefusal());
         StringBuilder text = new StringBuilder();
-        if (led && !status.getPartial()) {
+        if (fromLeader && !status.getPartial()) {
             text.append("Health: ")
                     .append(summary(status))
                     .append(space(status))
@@ -55,20 +55,20 @@ public record StatusText(Ansi colours) {
             return text.append("\nNo leader, and no responding supernode has an earlier state.\n")
                     .toString();
         }
-        if (!led) {
+        if (!fromLeader) {
             text.append("\nNo leader. Last known state, ").append(age(status)).append(":\n");
         } else if (status.getPartial()) {
             text.append("\nThe leader is new; not all nodes have reported to it yet.\n");
         }
         for (ClusterStatus cluster : status.getClustersList()) {
-            text.append('\n').append(heading(cluster, led)).append(nodes(cluster.getNodesList()));
+            text.append('\n').append(heading(cluster, fromLeader)).append(nodes(cluster.getNodesList()));
         }
-        if (status.getClustersCount() == 0 && led) {
+        if (status.getClustersCount() == 0 && fromLeader) {
             text.append("\nNo cluster has registered yet: start nodes.\n");
         }
         Replicas.notRunning(status)
                 .forEach(line -> text.append("\n").append(line).append("\n"));
-        text.append("\nMounts\n").append(mounts(status.getMountsList(), led));
+        text.append("\nMounts\n").append(mounts(status.getMountsList(), fromLeader));
         text.append(pins(status));
         text.append("\n")
                 .append(status.getInodes())
@@ -140,8 +140,8 @@ public record StatusText(Ansi colours) {
     }
 
     /** Without a leading supernode the leaders of clusters are unknown. */
-    private String heading(ClusterStatus cluster, boolean led) {
-        String none = led ? "no leader" : "leader unknown";
+    private String heading(ClusterStatus cluster, boolean fromLeader) {
+        String none = fromLeader ? "no leader" : "leader unknown";
         String leader = cluster.getLeader().isEmpty() ? none : "leader " + cluster.getLeader();
         String mirror = MirrorText.of(cluster);
         String name = "Cluster " + cluster.getName() + ": " + leader + (mirror.isEmpty() ? "" : ", " + mirror);
@@ -219,7 +219,7 @@ public record StatusText(Ansi colours) {
         return table.toString();
     }
 
-    private static String mounts(List<MountStatus> mounts, boolean led) {
+    private static String mounts(List<MountStatus> mounts, boolean fromLeader) {
         if (mounts.isEmpty()) {
             return "  none\n";
         }
@@ -236,7 +236,7 @@ public record StatusText(Ansi colours) {
                 columns,
                 mount.getHost(),
                 mount.getMountPoint(),
-                led ? ago(mount.getSilentMillis()) : "unknown",
+                fromLeader ? ago(mount.getSilentMillis()) : "unknown",
                 mount.getVersion(),
                 Integer.toString(mount.getLeases()),
                 mount.hasRestarts() ? Integer.toString(mount.getRestarts().getCrashes()) : "-",

@@ -17,7 +17,7 @@ import java.time.Duration;
 final class DrainProgress {
     private static final Duration WINDOW = Duration.ofSeconds(30);
     /** A drain that takes longer has stopped for good. */
-    private static final Duration PATIENCE = Duration.ofDays(30);
+    private static final Duration TIMEOUT = Duration.ofDays(30);
 
     private final TerminalLine line;
     private final TimeSource time;
@@ -37,7 +37,7 @@ final class DrainProgress {
      */
     void follow(NodeAdmin nodes, ClusterNode node) {
         try {
-            if (!Polling.await(() -> isDone(nodes.current(node)), PATIENCE)) {
+            if (!Polling.await(() -> isDone(nodes.current(node)), TIMEOUT)) {
                 throw CommandFailure.failed("node " + node.name() + " is still being drained (see: dbfs node list)");
             }
         } finally {

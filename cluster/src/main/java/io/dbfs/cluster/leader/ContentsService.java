@@ -69,7 +69,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     @Override
     public void execute(ContentsOperation request, StreamObserver<ContentsOutcome> observer) {
         // The client caches the file's attributes after changing it, so it needs later invalidations.
-        subscribers.watch(request.getOp().getClient(), changed(request));
+        subscribers.subscribe(request.getOp().getClient(), changed(request));
         boolean hasRoom = leader.space().hasRoom();
         // A mirror copies file by file. With hundreds in one commit it would be late, and no client would wait for it
         // any more.
@@ -88,7 +88,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
 
     @Override
     public void open(OpenRequest request, StreamObserver<OpenReply> observer) {
-        subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
+        subscribers.subscribe(request.getWatchedBy(), List.of(request.getInode()));
         replies.send(
                 "open",
                 group.readForClient(view -> queries.open(view.at(request.getEpoch()), request))
@@ -99,7 +99,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
 
     @Override
     public void getExtents(GetExtentsRequest request, StreamObserver<GetExtentsReply> observer) {
-        subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
+        subscribers.subscribe(request.getWatchedBy(), List.of(request.getInode()));
         CompletableFuture<GetExtentsReply> stored = request.getFromMirror()
                 ? group.read(view -> queries.extents(view.at(request.getEpoch()), request))
                 : group.readForClient(view -> queries.extents(view.at(request.getEpoch()), request));
@@ -112,7 +112,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
 
     @Override
     public void stat(StatRequest request, StreamObserver<StatReply> observer) {
-        subscribers.watch(request.getWatchedBy(), request.getInodesList());
+        subscribers.subscribe(request.getWatchedBy(), request.getInodesList());
         replies.send(
                 "stat",
                 group.readForClient(view -> queries.stat(view.at(request.getEpoch()), request))

@@ -32,7 +32,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Names the role and the format of a data directory. */
     public static final String IDENTITY_FILE = "IDENTITY";
     /** Files allowed in a directory that is used for the first time: those of a new filesystem, and the log of this start. */
-    private static final Set<String> MAY_BE_THERE = Set.of("lost+found", "log");
+    private static final Set<String> ALLOWED_IN_NEW_DIRECTORY = Set.of("lost+found", "log");
 
     private final Path path;
     private final FileChannel lockChannel;
@@ -76,7 +76,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
-                if (!MAY_BE_THERE.contains(entry.getFileName().toString())) {
+                if (!ALLOWED_IN_NEW_DIRECTORY.contains(entry.getFileName().toString())) {
                     throw new DataDirectoryException("data directory " + path
                             + " contains files of other programs, such as " + entry.getFileName()
                             + " (expected: an empty directory, or one that does not exist yet)");

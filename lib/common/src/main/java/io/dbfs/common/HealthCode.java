@@ -300,13 +300,13 @@ public enum HealthCode {
             Pattern.compile("\\b(?:ROLE/NAME|HOST:PORT|NAME|CLUSTER|HOST|DIR|TIME)\\b");
 
     private final Severity severity;
-    private final Duration patience;
+    private final Duration gracePeriod;
     private final String meaning;
     private final String remedy;
 
-    HealthCode(Severity severity, Duration patience, String meaning, String remedy) {
+    HealthCode(Severity severity, Duration gracePeriod, String meaning, String remedy) {
         this.severity = severity;
-        this.patience = patience;
+        this.gracePeriod = gracePeriod;
         this.meaning = meaning;
         this.remedy = remedy;
     }
@@ -316,8 +316,8 @@ public enum HealthCode {
     }
 
     /** For how long it has to be true before it is reported, so that an election or a restart is not. */
-    public Duration patience() {
-        return patience;
+    public Duration gracePeriod() {
+        return gracePeriod;
     }
 
     /** What is wrong, in one line. */

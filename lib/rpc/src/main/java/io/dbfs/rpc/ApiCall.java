@@ -154,7 +154,7 @@ final class ApiCall extends ServerStreamTracer {
 
     private void take(long count) {
         ApiConnection current = connection;
-        if (isRefused || (current != null && current.isCut())) {
+        if (isRefused || (current != null && current.isDisconnected())) {
             return;
         }
         bytes.addAndGet(count);

@@ -28,8 +28,8 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     private final Set<ApiCall> calls = ConcurrentHashMap.newKeySet();
     private volatile long readNanos;
     private volatile @Nullable ChannelHandlerContext context;
-    private volatile boolean isCut;
-    private boolean watched;
+    private volatile boolean isDisconnected;
+    private boolean checkScheduled;
     /** The unsent data at the last check, and how much of it had been sent. */
     private @Nullable Object unread;
 
@@ -40,8 +40,8 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
         this.readNanos = connections.nanoTime();
     }
 
-    boolean isCut() {
-        return isCut;
+    boolean isDisconnected() {
+        return isDisconnected;
     }
 
     void begin(ApiCall call) {
@@ -52,7 +52,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
         calls.remove(call);
     }
 
-    long silentNanos(long nowNanos) {
+    long idleNanos(long nowNanos) {
         return nowNanos - readNanos;
     }
 
@@ -60,7 +60,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     public void channelActive(ChannelHandlerContext active) {
         context = active;
         connections.add(active.channel().remoteAddress(), this);
-        watch(active);
+        scheduleCheck(active);
         active.fireChannelActive();
     }
 
@@ -82,7 +82,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     @Override
     public void channelReadComplete(ChannelHandlerContext current) {
         if (frames.isIncomplete()) {
-            watch(current);
+            scheduleCheck(current);
         }
         current.fireChannelReadComplete();
     }
@@ -91,24 +91,24 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     public void flush(ChannelHandlerContext current) {
         current.flush();
         if (current(current) != null) {
-            watch(current);
+            scheduleCheck(current);
         }
     }
 
     /** Checks periodically while the client has to send or read something. */
-    private void watch(ChannelHandlerContext current) {
-        if (!watched) {
-            watched = true;
+    private void scheduleCheck(ChannelHandlerContext current) {
+        if (!checkScheduled) {
+            checkScheduled = true;
             Future<?> unused = current.executor()
                     .schedule(
                             () -> check(current),
-                            connections.limits().silenceMax().toMillis(),
+                            connections.limits().stallTimeout().toMillis(),
                             TimeUnit.MILLISECONDS);
         }
     }
 
     private void check(ChannelHandlerContext current) {
-        watched = false;
+        checkScheduled = false;
         if (!current.channel().isActive()) {
             return;
         }
@@ -119,13 +119,13 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
         boolean takesNothing = sending != null && sending == unread && progress == unreadProgress;
         unread = sending;
         unreadProgress = progress;
-        boolean isSilent = frames.isIncomplete()
-                && silentNanos(connections.nanoTime())
-                        >= connections.limits().silenceMax().toNanos();
-        if (takesNothing || isSilent) {
-            cut(isSilent ? "the peer stopped sending in the middle of a frame" : "reads nothing");
+        boolean isInputStalled = frames.isIncomplete()
+                && idleNanos(connections.nanoTime())
+                        >= connections.limits().stallTimeout().toNanos();
+        if (takesNothing || isInputStalled) {
+            disconnect(isInputStalled ? "the peer stopped sending in the middle of a frame" : "reads nothing");
         } else if (sending != null || frames.isIncomplete()) {
-            watch(current);
+            scheduleCheck(current);
         }
     }
 
@@ -138,7 +138,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     @Override
     public double perNano(long nowNanos) {
         double slowest = TransferRate.IDLE;
-        if (isCut) {
+        if (isDisconnected) {
             return slowest;
         }
         for (ApiCall call : calls) {
@@ -149,7 +149,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
 
     @Override
     public long bytes() {
-        return isCut ? 0 : calls.stream().mapToLong(ApiCall::bytes).sum();
+        return isDisconnected ? 0 : calls.stream().mapToLong(ApiCall::bytes).sum();
     }
 
     /**
@@ -159,7 +159,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     @Override
     public void shed(String reason) {
         if (2 * calls.stream().mapToLong(ApiCall::replyBytes).sum() > bytes()) {
-            cut(reason);
+            disconnect(reason);
             return;
         }
         boolean hasRefused = true;
@@ -189,11 +189,11 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     }
 
     @Override
-    public void cut(String reason) {
+    public void disconnect(String reason) {
         ChannelHandlerContext current = context;
         if (current != null) {
             // The event loop closes it soon. Until then no other client must be closed for its memory.
-            isCut = true;
+            isDisconnected = true;
             calls.forEach(ApiCall::giveBack);
             LOG.debug("client {} is disconnected: {}", current.channel().remoteAddress(), reason);
             ChannelFuture unused = current.channel().close();

@@ -63,7 +63,7 @@ final class ApiConnections extends ServerStreamTracer.Factory implements ServerI
 
     void add(SocketAddress client, ApiConnection connection) {
         if (connections.size() >= limits.connectionsMax()) {
-            cutLongestSilent();
+            disconnectLongestIdle();
         }
         connections.put(client, connection);
     }
@@ -78,17 +78,17 @@ final class ApiConnections extends ServerStreamTracer.Factory implements ServerI
     }
 
     /** Active clients send something every 10 s. */
-    private void cutLongestSilent() {
+    private void disconnectLongestIdle() {
         long now = nanoTime();
         ApiConnection longest = null;
         for (ApiConnection connection : connections.values()) {
-            if (longest == null || connection.silentNanos(now) > longest.silentNanos(now)) {
+            if (longest == null || connection.idleNanos(now) > longest.idleNanos(now)) {
                 longest = connection;
             }
         }
         if (longest != null) {
             LOG.debug("{} connections: the longest idle one is closed", connections.size());
-            longest.cut("replaced by a new client");
+            longest.disconnect("replaced by a new client");
         }
     }
 

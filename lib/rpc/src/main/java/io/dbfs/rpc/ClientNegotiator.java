@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClientNegotiator implements ProtocolNegotiator {
     /** In this time the first byte of a server arrives that speaks first. */
-    private static final long SILENCE_MILLIS = 200;
+    private static final long FIRST_BYTE_WAIT_MILLIS = 200;
 
     private final ProtocolNegotiator plain = InternalProtocolNegotiators.plaintext();
     private final TransportSecurity security;
@@ -90,8 +90,8 @@ public final class ClientNegotiator implements ProtocolNegotiator {
         @Override
         void await(ChannelHandlerContext context) {
             if (context.channel().isActive()) {
-                Future<?> unused =
-                        context.executor().schedule(() -> encrypt(context), SILENCE_MILLIS, TimeUnit.MILLISECONDS);
+                Future<?> unused = context.executor()
+                        .schedule(() -> encrypt(context), FIRST_BYTE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
             }
         }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface RefusedCalls {
     /** Notes nothing. */
-    RefusedCalls NOT_NOTED = (caller, call, method) -> {};
+    RefusedCalls IGNORED = (caller, call, method) -> {};
 
     /**
      * Notes a refused call.

@@ -45,7 +45,7 @@ public final class RpcServer implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
 
     /** How many times as long as a silence a client may take until it can call; many clients may come back at once. */
-    private static final int HANDSHAKE_SILENCES = 3;
+    private static final int HANDSHAKE_TIMEOUT_FACTOR = 3;
     /** Concurrent calls of one client; further ones wait at the client. */
     private static final int CALLS_MAX = 256;
     /** Flow control window of a client: with less, an upload spends a seventh more processor time on small pieces and their replies. */
@@ -87,7 +87,7 @@ public final class RpcServer implements AutoCloseable {
             TransportSecurity security,
             Executor handlers)
             throws IOException {
-        return start(bindAddress, services, wireServices, security, RefusedCalls.NOT_NOTED, handlers);
+        return start(bindAddress, services, wireServices, security, RefusedCalls.IGNORED, handlers);
     }
 
     /**
@@ -130,7 +130,7 @@ public final class RpcServer implements AutoCloseable {
             WireServer wire,
             Executor handlers)
             throws IOException {
-        return start(bindAddress, services, wireServices, wire, RefusedCalls.NOT_NOTED, handlers);
+        return start(bindAddress, services, wireServices, wire, RefusedCalls.IGNORED, handlers);
     }
 
     /**
@@ -221,7 +221,9 @@ public final class RpcServer implements AutoCloseable {
                 .executor(handlers)
                 // Until then a client holds an engine of TLS for nothing, also if it is never silent for long.
                 .handshakeTimeout(
-                        HANDSHAKE_SILENCES * connections.limits().silenceMax().toMillis(), TimeUnit.MILLISECONDS)
+                        HANDSHAKE_TIMEOUT_FACTOR
+                                * connections.limits().stallTimeout().toMillis(),
+                        TimeUnit.MILLISECONDS)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxConcurrentCallsPerConnection(CALLS_MAX)
                 .flowControlWindow(WINDOW_BYTES)
@@ -231,7 +233,7 @@ public final class RpcServer implements AutoCloseable {
         guarded(
                         List.of(new WireDescription(wire.port(), security, wire.requests()).bindService()),
                         wire,
-                        RefusedCalls.NOT_NOTED)
+                        RefusedCalls.IGNORED)
                 .forEach(builder::addService);
         services.forEach(builder::addService);
         try {

@@ -87,7 +87,7 @@ class ApiConnectionTest {
         nanos.addAndGet(1);
         ApiConnection second = new ApiConnection(connections);
         EmbeddedChannel other = new EmbeddedChannel(second);
-        assertEquals(1, first.silentNanos(nanos.get()));
+        assertEquals(1, first.idleNanos(nanos.get()));
         // All embedded channels have the same address, so the map contains one of them.
         connections.add(new java.net.InetSocketAddress(1), first);
         connections.add(new java.net.InetSocketAddress(2), second);

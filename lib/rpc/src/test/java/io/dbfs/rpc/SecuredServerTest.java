@@ -180,13 +180,7 @@ final class SecuredServerTest {
         engine.wrap(ByteBuffer.allocate(0), hello);
         TransportSecurity.release(engine);
         try (RpcServer impatient = RpcServer.start(
-                        "127.0.0.1:0",
-                        List.of(),
-                        List.of(),
-                        with(NODE),
-                        RefusedCalls.NOT_NOTED,
-                        limits,
-                        Runnable::run);
+                        "127.0.0.1:0", List.of(), List.of(), with(NODE), RefusedCalls.IGNORED, limits, Runnable::run);
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), impatient.port())) {
             client.getOutputStream().write(hello.array(), 0, hello.position());
             // The server's half of the handshake, and then the end.

@@ -81,7 +81,7 @@ public final class HealthMonitor {
                 Key key = new Key(finding.code(), finding.subject());
                 Instant began = before.getOrDefault(key, inputs.now());
                 present.put(key, began);
-                if (!began.plus(finding.code().patience()).isAfter(inputs.now())) {
+                if (!began.plus(finding.code().gracePeriod()).isAfter(inputs.now())) {
                     reported.add(describe(finding, began, inputs));
                 }
             });

@@ -89,7 +89,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         CompletableFuture<NameOutcome> outcome;
         try {
             // A client caches the names it changes, so it needs later invalidations.
-            subscribers.watchNames(request.getOp().getClient(), NameChanges.directories(request));
+            subscribers.subscribeToNames(request.getOp().getClient(), NameChanges.directories(request));
             outcome = state.execute(request, admit(request))
                     // Invalidate other mounts before the reply, so that they see the change when the client acts on it.
                     .thenCompose(done ->
@@ -197,7 +197,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void lookup(LookupRequest request, StreamObserver<InodeReply> client) {
-        subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getParent()));
+        subscribers.subscribeToNames(request.getNamesCachedBy(), List.of(request.getParent()));
         CompletableFuture<InodeReply> found = request.getWithLogPosition() && request.getEpoch() == 0
                 ? state.readWithPosition(
                         request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
@@ -241,8 +241,8 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void readDirectory(ReadDirectoryRequest request, StreamObserver<ReadDirectoryReply> client) {
-        subscribers.watch(request.getWatchedBy(), List.of(request.getDirectory()));
-        subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
+        subscribers.subscribe(request.getWatchedBy(), List.of(request.getDirectory()));
+        subscribers.subscribeToNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
         CompletableFuture<ReadDirectoryReply> page = state.readAt(
                 request.getEpoch(), request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request));
         state.replies()

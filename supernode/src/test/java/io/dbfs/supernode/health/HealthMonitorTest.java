@@ -59,7 +59,7 @@ class HealthMonitorTest {
     void whatIsShortIsNotReported() {
         wrong = List.of(new Finding(HealthCode.NODE_SILENT, "node a", "silent"));
         assertEquals(List.of(), check(Duration.ZERO));
-        assertEquals(1, check(HealthCode.NODE_SILENT.patience()).size());
+        assertEquals(1, check(HealthCode.NODE_SILENT.gracePeriod()).size());
     }
 
     @Test

@@ -51,7 +51,7 @@ public record CopyCheck(String node, long intact, List<String> damaged, List<Str
         }
 
         /** Ends the questions to a node that does not answer: it would need as long for each of the others. */
-        void silent() {
+        void skipRemaining() {
             asked.addAll(left);
             left.clear();
         }
@@ -91,7 +91,7 @@ public record CopyCheck(String node, long intact, List<String> damaged, List<Str
             if (reply != null) {
                 of.answered(reply);
             } else if (requests.containsKey(node)) {
-                of.silent();
+                of.skipRemaining();
             }
         });
     }

@@ -60,7 +60,8 @@ record LossForecast(SystemAccess system, Progress progress) {
         return new Forecast(
                 supernode,
                 lost.entrySet().stream()
-                        .map(entry -> report(entry.getKey(), entry.getValue(), left, false, supernode.keepsQuorum()))
+                        .map(entry -> report(
+                                entry.getKey(), entry.getValue(), left, /* forGood= */ false, supernode.keepsQuorum()))
                         .toList());
     }
 

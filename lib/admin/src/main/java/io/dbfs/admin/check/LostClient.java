@@ -75,8 +75,8 @@ final class LostClient {
     }
 
     private void add(String cluster, LostChunk lost) {
-        List<Integer> silent = new ArrayList<>(lost.getChunk().getReplicasList());
-        silent.removeAll(lost.getDamagedList());
+        List<Integer> unreachable = new ArrayList<>(lost.getChunk().getReplicasList());
+        unreachable.removeAll(lost.getDamagedList());
         complete &= !lost.getMoreInodes();
         for (long inode : lost.getInodesList()) {
             if (files.size() < FILES_MAX) {
@@ -90,7 +90,7 @@ final class LostClient {
                 new ChunkId(lost.getChunk().getId()).toString(),
                 Integer.toUnsignedLong(lost.getChunk().getLength()),
                 lost.getDamagedList(),
-                silent,
+                unreachable,
                 lost.getInodesList()));
     }
 }

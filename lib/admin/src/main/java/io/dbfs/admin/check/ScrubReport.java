@@ -31,8 +31,9 @@ public record ScrubReport(String cluster, List<Node> nodes) {
         static Node of(NodeScrub scrub) {
             String name = scrub.node().getRecord().getName();
             return scrub.reply()
-                    .map(reply -> new Node(name, true, current(reply), last(reply), reply.getWaitingCount()))
-                    .orElseGet(() -> new Node(name, false, null, null, 0));
+                    .map(reply ->
+                            new Node(name, /* answers= */ true, current(reply), last(reply), reply.getWaitingCount()))
+                    .orElseGet(() -> new Node(name, /* answers= */ false, null, null, 0));
         }
 
         private static @Nullable Pass current(GetScrubReply reply) {

@@ -11,9 +11,9 @@ public final class Polling {
     private Polling() {}
 
     /** Asks again and again until the answer is true, for about this time; returns the last answer. */
-    public static boolean await(BooleanSupplier question, Duration patience) {
+    public static boolean await(BooleanSupplier question, Duration timeout) {
         boolean answer = question.getAsBoolean();
-        for (long polls = patience.dividedBy(POLL_INTERVAL); !answer && polls > 0 && pause(POLL_INTERVAL); polls--) {
+        for (long polls = timeout.dividedBy(POLL_INTERVAL); !answer && polls > 0 && pause(POLL_INTERVAL); polls--) {
             answer = question.getAsBoolean();
         }
         return answer;

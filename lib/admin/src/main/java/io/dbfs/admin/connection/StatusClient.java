@@ -61,8 +61,8 @@ final class StatusClient {
      */
     static GetStatusReply ask(Channels channels, List<String> supernodes, Duration timeout) {
         return new StatusClient(
-                        (address, patience) -> RegistryGrpc.newFutureStub(channels.control(address))
-                                .withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS)
+                        (address, maxWait) -> RegistryGrpc.newFutureStub(channels.control(address))
+                                .withDeadlineAfter(maxWait.toNanos(), TimeUnit.NANOSECONDS)
                                 .getStatus(GetStatusRequest.getDefaultInstance()),
                         System::nanoTime)
                 .ask(supernodes, timeout);

@@ -31,14 +31,14 @@ public final class StatusMerge {
      */
     public static GetStatusReply of(Map<String, GetStatusReply> replies, Set<String> unreachable) {
         GetStatusReply best = replies.values().stream().min(BEST).orElseThrow();
-        boolean led = !Refusals.refused(best.getRefusal());
+        boolean fromLeader = !Refusals.refused(best.getRefusal());
         List<SupernodeStatus> known = replies.values().stream()
                 .flatMap(reply -> reply.getSupernodesList().stream())
                 .toList();
         GetStatusReply.Builder merged = best.toBuilder().clearSupernodes();
         for (SupernodeStatus supernode : best.getSupernodesList()) {
             String address = supernode.getAddress();
-            SupernodeStatus.Builder one = supernode.toBuilder().setLeads(led && supernode.getLeads());
+            SupernodeStatus.Builder one = supernode.toBuilder().setLeads(fromLeader && supernode.getLeads());
             if (unreachable.contains(address)) {
                 one.setReplica(ReplicaStatus.newBuilder().setState(ReplicaState.REPLICA_UNREACHABLE));
             }

@@ -191,8 +191,8 @@ public final class SystemAccess implements AutoCloseable {
 
     /** The same with another timeout. */
     public <Q, A> Map<String, A> each(
-            Collection<String> addresses, MethodDescriptor<Q, A> method, Q request, Duration patience) {
-        CallOptions options = within(patience);
+            Collection<String> addresses, MethodDescriptor<Q, A> method, Q request, Duration maxWait) {
+        CallOptions options = within(maxWait);
         Map<String, ListenableFuture<A>> calls = new TreeMap<>();
         addresses.forEach(address -> calls.put(address, begin(address, method, options, request)));
         return replies(calls);
@@ -215,8 +215,8 @@ public final class SystemAccess implements AutoCloseable {
         return replies;
     }
 
-    private static CallOptions within(Duration patience) {
-        return CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS);
+    private static CallOptions within(Duration maxWait) {
+        return CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(maxWait.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private <Q, A> ListenableFuture<A> begin(

@@ -190,13 +190,13 @@ public record EncryptionAdmin(SystemAccess access) {
         }
     }
 
-    private EncryptionView await(Predicate<EncryptionView> condition, Duration patience) {
+    private EncryptionView await(Predicate<EncryptionView> condition, Duration maxWait) {
         boolean unused = Polling.await(
                 () -> current(access::statusFromLeader)
                         .map(EncryptionView::of)
                         .filter(condition)
                         .isPresent(),
-                patience);
+                maxWait);
         return view();
     }
 

@@ -53,7 +53,7 @@ public record ServerProtection(
 
     private static ServerProtection of(String address, @Nullable ListPlainClientsReply reply) {
         return reply == null
-                ? new ServerProtection(address, null, List.of(), false)
+                ? new ServerProtection(address, null, List.of(), /* identifiesLocalUsers= */ false)
                 : new ServerProtection(
                         address,
                         reply.getSecured(),

@@ -31,7 +31,7 @@ public final class TokenExchange implements AutoCloseable {
     private final boolean consoleSession;
 
     public TokenExchange(JoinToken token, Duration timeout) throws IOException {
-        this(token, timeout, Certificates.newKeys(), false);
+        this(token, timeout, Certificates.newKeys(), /* consoleSession= */ false);
     }
 
     private TokenExchange(JoinToken token, Duration timeout, KeyPair keys, boolean consoleSession) throws IOException {
@@ -120,7 +120,7 @@ public final class TokenExchange implements AutoCloseable {
      */
     public static Credentials certifyConsoleSession(JoinToken token, String name, KeyPair keys, Duration timeout)
             throws IOException {
-        try (TokenExchange exchange = new TokenExchange(token, timeout, keys, true)) {
+        try (TokenExchange exchange = new TokenExchange(token, timeout, keys, /* consoleSession= */ true)) {
             return exchange.credentials(exchange.join(Role.ADMIN, name));
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Asks supernodes and storage nodes what they have worked on for long, also if none of them leads. */
 final class SlowServers {
     /** One that hangs is to delay the others' answers only this long. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final GetStatusReply status;
     /** By address. */
@@ -50,12 +50,12 @@ final class SlowServers {
                 servers.names.keySet(),
                 WireGrpc.getListSlowRequestsMethod(),
                 ListSlowRequestsRequest.getDefaultInstance(),
-                PATIENCE);
+                TIMEOUT);
         List<SlowView> slow = new ArrayList<>();
         servers.names.forEach((address, name) -> {
             ListSlowRequestsReply reply = replies.get(address);
             if (reply == null) {
-                warnings.accept(name + " did not respond within " + PATIENCE.toSeconds() + " s");
+                warnings.accept(name + " did not respond within " + TIMEOUT.toSeconds() + " s");
             } else {
                 reply.getRequestsList().forEach(request -> slow.add(servers.view(address, request)));
             }

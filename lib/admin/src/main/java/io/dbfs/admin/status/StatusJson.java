@@ -59,7 +59,7 @@ public final class StatusJson {
     }
 
     private static SystemView system(GetStatusReply status, Instant now) {
-        boolean led = !Refusals.refused(status.getRefusal());
+        boolean fromLeader = !Refusals.refused(status.getRefusal());
         boolean known = StatusMerge.isKnown(status);
         return new SystemView(
                 now.truncatedTo(ChronoUnit.MILLIS).toString(),
@@ -68,14 +68,16 @@ public final class StatusJson {
                         .map(SupernodeStatus::getAddress)
                         .findFirst()
                         .orElse(null),
-                stateAge(status, led),
+                stateAge(status, fromLeader),
                 status.getPartial(),
                 status.getSupernodesList().stream().map(StatusJson::supernode).toList(),
                 status.getClustersList().stream().map(StatusJson::cluster).toList(),
-                status.getMountsList().stream().map(mount -> mount(mount, led)).toList(),
+                status.getMountsList().stream()
+                        .map(mount -> mount(mount, fromLeader))
+                        .toList(),
                 ChangePins.of(status),
-                led && status.hasTotalBytes() ? status.getTotalBytes() : null,
-                led && status.hasFreeBytes() ? status.getFreeBytes() : null,
+                fromLeader && status.hasTotalBytes() ? status.getTotalBytes() : null,
+                fromLeader && status.hasFreeBytes() ? status.getFreeBytes() : null,
                 known ? status.getInodes() : null,
                 known ? status.getOrphans() : null,
                 known ? status.getReleasesPending() : null,
@@ -95,8 +97,8 @@ public final class StatusJson {
         };
     }
 
-    private static @Nullable Double stateAge(GetStatusReply status, boolean led) {
-        if (led) {
+    private static @Nullable Double stateAge(GetStatusReply status, boolean fromLeader) {
+        if (fromLeader) {
             return 0.0;
         }
         return status.hasStateAgeMillis() ? status.getStateAgeMillis() / 1000.0 : null;
@@ -159,15 +161,15 @@ public final class StatusJson {
     }
 
     /** Only the leader receives renewals of mounts. */
-    private static MountView mount(MountStatus mount, boolean led) {
+    private static MountView mount(MountStatus mount, boolean fromLeader) {
         boolean silent = mount.getSilentMillis() >= MOUNT_SUSPECT_MILLIS;
         return new MountView(
                 Long.toUnsignedString(mount.getSession()),
                 mount.getHost(),
                 mount.getMountPoint(),
                 mount.getVersion(),
-                led ? silent ? "suspect" : "healthy" : UNKNOWN,
-                led ? mount.getSilentMillis() : null,
+                fromLeader ? silent ? "suspect" : "healthy" : UNKNOWN,
+                fromLeader ? mount.getSilentMillis() : null,
                 mount.getLeases(),
                 mount.hasRestarts() ? mount.getRestarts().getCrashes() : null,
                 mount.hasRestarts() ? mount.getRestarts().getReloads() : null);

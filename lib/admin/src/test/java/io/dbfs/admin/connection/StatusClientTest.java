@@ -123,7 +123,7 @@ class StatusClientTest {
 
     private GetStatusReply ask(Duration timeout, String... addresses) {
         return new StatusClient(
-                        (address, patience) -> Objects.requireNonNull(supernodes.get(address))
+                        (address, maxWait) -> Objects.requireNonNull(supernodes.get(address))
                                 .apply(asked.merge(address, 1, Integer::sum)),
                         System::nanoTime)
                 .ask(List.of(addresses), timeout);

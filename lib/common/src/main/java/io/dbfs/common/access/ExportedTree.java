@@ -11,7 +11,7 @@ import io.dbfs.common.InodeId;
  */
 public record ExportedTree(InodeId root, boolean readOnly, Squash squash, int anonymousUid, int anonymousGid) {
     /** Everything, by everybody's own rights. */
-    public static final ExportedTree WHOLE = new ExportedTree(InodeId.ROOT, false, Squash.NONE, 0, 0);
+    public static final ExportedTree WHOLE = new ExportedTree(InodeId.ROOT, /* readOnly= */ false, Squash.NONE, 0, 0);
 
     /** Which users are squashed. */
     public enum Squash {

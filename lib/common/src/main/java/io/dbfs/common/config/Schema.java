@@ -104,7 +104,7 @@ public final class Schema {
 
     private static List<Entry> entries(String origin, Map<String, String> values) {
         return values.entrySet().stream()
-                .map(value -> new Entry(origin, value.getKey(), value.getValue(), false))
+                .map(value -> new Entry(origin, value.getKey(), value.getValue(), /* list= */ false))
                 .toList();
     }
 

@@ -85,13 +85,13 @@ final class YamlEntries {
             throw new ConfigException(place + ": key is not a word (expected: key: value)");
         }
         if (valueNode instanceof ScalarNode value) {
-            return new Entry(place, key.getValue(), value.getValue(), false);
+            return new Entry(place, key.getValue(), value.getValue(), /* list= */ false);
         }
         if (valueNode instanceof SequenceNode list && list.getValue().stream().allMatch(ScalarNode.class::isInstance)) {
             String items = list.getValue().stream()
                     .map(item -> ((ScalarNode) item).getValue())
                     .collect(Collectors.joining(","));
-            return new Entry(place, key.getValue(), items, true);
+            return new Entry(place, key.getValue(), items, /* list= */ true);
         }
         throw new ConfigException(place + ": " + key.getValue() + ": nested (expected: a value or a list of values"
                 + hint(valueNode.getStartMark().map(Mark::createSnippet).orElse("")) + ")");

@@ -111,8 +111,8 @@ public final class GroupCalls {
     }
 
     /** Deadline with another timeout. */
-    public long deadlineNanos(Duration patience) {
-        return waits.nanoTime().getAsLong() + patience.toNanos();
+    public long deadlineNanos(Duration maxWait) {
+        return waits.nanoTime().getAsLong() + maxWait.toNanos();
     }
 
     /** Address of the leader, for streams; empty when unknown. */
@@ -183,9 +183,9 @@ public final class GroupCalls {
                 leaders.timedOut(leader);
                 lastError = "no reply to a probe at " + leader;
             } else {
-                boolean patient = leader.equals(slow);
+                boolean extendsTimeout = leader.equals(slow);
                 try {
-                    R reply = attempt(call, leader, deadlineNanos, patient);
+                    R reply = attempt(call, leader, deadlineNanos, extendsTimeout);
                     overdue = "";
                     return reply;
                 } catch (NotLeaderRefusal refusal) {
@@ -201,13 +201,13 @@ public final class GroupCalls {
                     lastError = refusal.getMessage() + " at " + leader;
                 } catch (StatusRuntimeException failure) {
                     throwIfPermanent(call.method(), leader, failure);
-                    if (!patient && isSlow(leader, failure)) {
+                    if (!extendsTimeout && isSlow(leader, failure)) {
                         slow = leader;
                         continue;
                     }
                     if (failure.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
                         leaders.failed(leader);
-                    } else if (patient
+                    } else if (extendsTimeout
                             && waits.nanoTime().getAsLong() - deadlineNanos >= 0
                             && !leader.equals(overdue)) {
                         // The attempt may have been too short for any server, so the next call tries this one again.
@@ -263,12 +263,12 @@ public final class GroupCalls {
         throw misses.failure();
     }
 
-    private <R> R attempt(RemoteCall<R> call, String leader, long deadlineNanos, boolean patient) {
+    private <R> R attempt(RemoteCall<R> call, String leader, long deadlineNanos, boolean extendsTimeout) {
         long left = deadlineNanos - waits.nanoTime().getAsLong();
         // Jitter, so that callers waiting for the same server do not probe it at the same time.
         long probeAfter = (long)
                 (policy.probeAfter().toNanos() * (1 + JITTER * waits.random().nextDouble()));
-        long limit = patient ? policy.attemptTimeout().toNanos() : probeAfter;
+        long limit = extendsTimeout ? policy.attemptTimeout().toNanos() : probeAfter;
         try {
             return call.send(channels.apply(leader), Math.max(1, Math.min(left, limit)));
         } catch (InterruptedException e) {

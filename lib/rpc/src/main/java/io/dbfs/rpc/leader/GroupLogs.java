@@ -97,8 +97,8 @@ public final class GroupLogs {
                 break;
             }
             try {
-                GetRoutesReply all = routes(supernode, false);
-                GetRoutesReply serving = routes(supernode, true);
+                GetRoutesReply all = routes(supernode, /* forContents= */ false);
+                GetRoutesReply serving = routes(supernode, /* forContents= */ true);
                 if (!Refusals.refused(all.getRefusal()) && !Refusals.refused(serving.getRefusal())) {
                     replicas = replicas(all);
                     servers = replicas(serving);

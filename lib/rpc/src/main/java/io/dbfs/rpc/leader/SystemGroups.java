@@ -43,12 +43,14 @@ public final class SystemGroups {
 
     /** Calls to the leader of the cluster that serves the files of this one; a new instance each time. */
     public GroupCalls cluster(ClusterId cluster) {
-        return calls("cluster " + cluster, new RouteLocator(cluster, true, supernode, System::nanoTime));
+        return calls(
+                "cluster " + cluster, new RouteLocator(cluster, /* forContents= */ true, supernode, System::nanoTime));
     }
 
     /** Calls to the leader of this cluster, whether it serves files or not; a new instance each time. */
     public GroupCalls clusterItself(ClusterId cluster) {
-        return calls("cluster " + cluster, new RouteLocator(cluster, false, supernode, System::nanoTime));
+        return calls(
+                "cluster " + cluster, new RouteLocator(cluster, /* forContents= */ false, supernode, System::nanoTime));
     }
 
     private GroupCalls calls(String name, LeaderLocator leaders) {

@@ -67,7 +67,7 @@ final class HostProbe {
     }
 
     /** Whether a probe that was sent since the exchange has waited for long got no answer. Does not block. */
-    synchronized boolean isSilent(InetSocketAddress peer, long waitingSinceNanos, long nowNanos) {
+    synchronized boolean isUnreachable(InetSocketAddress peer, long waitingSinceNanos, long nowNanos) {
         long probeFrom = waitingSinceNanos + probeAfterNanos;
         if (nowNanos - probeFrom < 0) {
             return false;
@@ -86,11 +86,11 @@ final class HostProbe {
                 yield false;
             }
             case NONE -> {
-                boolean silent = last.atNanos() - probeFrom >= 0;
-                if (!silent) {
+                boolean unreachable = last.atNanos() - probeFrom >= 0;
+                if (!unreachable) {
                     probe(peer, nowNanos);
                 }
-                yield silent;
+                yield unreachable;
             }
         };
     }

@@ -7,14 +7,14 @@ import java.time.Duration;
 /**
  * Limits of the resources that the peers of a port can use.
  *
- * @param silenceMax timeout for a peer that sends nothing within a frame or before the connection's first one, or does not read
+ * @param stallTimeout timeout for a peer that sends nothing within a frame or before the connection's first one, or does not read
  *     its reply
  * @param connectionsMax beyond it the longest idle connection is closed; its client reconnects
  * @param threadsMax connections that are served at once; further ones wait
  * @param memoryBytesMax see {@link PortMemory}
  */
-public record PortLimits(Duration silenceMax, int connectionsMax, int threadsMax, long memoryBytesMax) {
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+public record PortLimits(Duration stallTimeout, int connectionsMax, int threadsMax, long memoryBytesMax) {
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
     private static final int CONNECTIONS_MAX = 16_384;
     /** Share of the process's descriptors, which it also needs for its other port and for files. */
     private static final int DESCRIPTORS_SHARE = 2;
@@ -25,7 +25,7 @@ public record PortLimits(Duration silenceMax, int connectionsMax, int threadsMax
 
     /** The usual limits. */
     public static PortLimits defaults() {
-        return new PortLimits(SILENCE_MAX, connectionsMaxOfProcess(), THREADS_MAX, MEMORY_BYTES_MAX);
+        return new PortLimits(STALL_TIMEOUT, connectionsMaxOfProcess(), THREADS_MAX, MEMORY_BYTES_MAX);
     }
 
     private static int connectionsMaxOfProcess() {

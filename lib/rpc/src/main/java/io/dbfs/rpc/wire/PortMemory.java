@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 public final class PortMemory {
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
     /** Time in which a disconnected peer's memory is released. */
-    private static final Duration CUT_TIME = Duration.ofMillis(20);
+    private static final Duration DISCONNECT_TIME = Duration.ofMillis(20);
 
     /** A connection of the port. */
     public interface Peer {
@@ -32,11 +32,11 @@ public final class PortMemory {
         long bytes();
 
         /** Closes the connection; does not block. */
-        void cut(String reason);
+        void disconnect(String reason);
 
         /** Frees some of the port's memory, if possible without closing the connection; does not block. */
         default void shed(String reason) {
-            cut(reason);
+            disconnect(reason);
         }
     }
 
@@ -77,15 +77,15 @@ public final class PortMemory {
             if (nanoTime.getAsLong() - start > WAIT_MAX.toNanos()) {
                 throw new IOException("no memory for " + count + " bytes: this port has " + bytesMax);
             }
-            if (!cutSlowest()) {
-                cutOldestBlocked();
+            if (!disconnectSlowest()) {
+                disconnectOldestBlocked();
             }
             awaitRoom(count);
         }
     }
 
     /** Peers that hold memory while they wait for more can block each other. Disconnects the oldest, unless it is the only one. */
-    private void cutOldestBlocked() {
+    private void disconnectOldestBlocked() {
         long now = nanoTime.getAsLong();
         int blocked = 0;
         long oldestNanos = 0;
@@ -108,8 +108,8 @@ public final class PortMemory {
     private synchronized void awaitRoom(long count) throws IOException {
         long start = nanoTime.getAsLong();
         try {
-            while (bytes + count > bytesMax && nanoTime.getAsLong() - start < CUT_TIME.toNanos()) {
-                wait(CUT_TIME.toMillis());
+            while (bytes + count > bytesMax && nanoTime.getAsLong() - start < DISCONNECT_TIME.toNanos()) {
+                wait(DISCONNECT_TIME.toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -138,7 +138,7 @@ public final class PortMemory {
             bytes += count;
             tooMuch = bytes > bytesMax;
         }
-        if (tooMuch && !cutSlowest()) {
+        if (tooMuch && !disconnectSlowest()) {
             peers.stream()
                     .max(Comparator.comparingLong(Peer::bytes))
                     .ifPresent(peer -> peer.shed("the port is out of memory, and this peer uses the most"));
@@ -146,7 +146,7 @@ public final class PortMemory {
     }
 
     /** Disconnects the slowest peer that the server has waited for longer than a second; false if there is none. */
-    boolean cutSlowest() {
+    boolean disconnectSlowest() {
         long now = nanoTime.getAsLong();
         Peer slowest = null;
         double lowest = TransferRate.IDLE;

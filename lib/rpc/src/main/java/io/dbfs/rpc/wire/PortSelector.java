@@ -150,7 +150,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
             channel.configureBlocking(false);
             SelectionKey key = channel.register(selector, 0);
             ServedConnection connection = new ServedConnection(
-                    channel, new AcceptedTransport(channel, security), limits.silenceMax(), memory, key, this);
+                    channel, new AcceptedTransport(channel, security), limits.stallTimeout(), memory, key, this);
             key.attach(connection);
             connections.add(connection);
             key.interestOps(SelectionKey.OP_READ);
@@ -212,7 +212,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
         for (ServedConnection next = waiting.peek(); next != null; next = waiting.peek()) {
             if (!threads.serve(next)) {
                 connections.forEach(ServedConnection::stopLingering);
-                memory.cutSlowest();
+                memory.disconnectSlowest();
                 return;
             }
             waiting.remove();
@@ -229,7 +229,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
         overduePossible = false;
         for (ServedConnection connection : connections) {
             if (connection.isOverdue(now)) {
-                connection.cut("silent");
+                connection.disconnect("silent");
             } else if (connection.mayBeOverdue()) {
                 overduePossible = true;
             }

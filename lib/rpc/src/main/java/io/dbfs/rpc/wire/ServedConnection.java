@@ -30,7 +30,7 @@ final class ServedConnection implements PortMemory.Peer {
         void mayBeOverdue();
     }
 
-    private final Duration silenceMax;
+    private final Duration stallTimeout;
     private final ServedSocket socket;
     private final AcceptedTransport transport;
     private final WireConnection connection;
@@ -48,21 +48,21 @@ final class ServedConnection implements PortMemory.Peer {
     ServedConnection(
             SocketChannel channel,
             AcceptedTransport transport,
-            Duration silenceMax,
+            Duration stallTimeout,
             PortMemory memory,
             SelectionKey key,
             Owner owner)
             throws IOException {
-        this.silenceMax = silenceMax;
+        this.stallTimeout = stallTimeout;
         this.transport = transport;
         this.key = key;
         this.owner = owner;
-        this.socket = new ServedSocket(channel, transport, silenceMax, memory, this::watchWritable, this::closed);
+        this.socket = new ServedSocket(channel, transport, stallTimeout, memory, this::setWriteInterest, this::closed);
         this.connection = WireConnection.accepted(socket, transport.system());
     }
 
     /** Enables or disables an operation of {@link SelectionKey} at the port's selector. */
-    private void watch(int operation, boolean wanted) {
+    private void setInterest(int operation, boolean wanted) {
         try {
             if (wanted) {
                 key.interestOpsOr(operation);
@@ -76,17 +76,17 @@ final class ServedConnection implements PortMemory.Peer {
         }
     }
 
-    private void watchWritable(boolean wanted) {
+    private void setWriteInterest(boolean wanted) {
         isUnread = wanted;
         if (wanted) {
             owner.mayBeOverdue();
         }
-        watch(SelectionKey.OP_WRITE, wanted);
+        setInterest(SelectionKey.OP_WRITE, wanted);
     }
 
     /** Claims the connection for a thread; false if it is not idle. */
     boolean beginServing() {
-        watch(SelectionKey.OP_READ, false);
+        setInterest(SelectionKey.OP_READ, /* wanted= */ false);
         return state.compareAndSet(State.IDLE, State.SERVED);
     }
 
@@ -185,7 +185,7 @@ final class ServedConnection implements PortMemory.Peer {
         idleSinceNanos = DeadlineMonitor.CLOCK.getAsLong();
         state.set(State.IDLE);
         if (socket.channel().isOpen()) {
-            watch(SelectionKey.OP_READ, true);
+            setInterest(SelectionKey.OP_READ, /* wanted= */ true);
         } else {
             closed();
         }
@@ -204,7 +204,7 @@ final class ServedConnection implements PortMemory.Peer {
         try {
             connection.flush(socket);
         } catch (IOException e) {
-            cut(String.valueOf(e.getMessage()));
+            disconnect(String.valueOf(e.getMessage()));
         }
     }
 
@@ -215,7 +215,7 @@ final class ServedConnection implements PortMemory.Peer {
 
     /** Whether the peer does not read its replies, or has not sent the connection's kind in time. */
     boolean isOverdue(long nowNanos) {
-        return (isBeginning() && nowNanos - idleSinceNanos > silenceMax.toNanos())
+        return (isBeginning() && nowNanos - idleSinceNanos > stallTimeout.toNanos())
                 || (isUnread && socket.isStalled(nowNanos));
     }
 
@@ -248,7 +248,7 @@ final class ServedConnection implements PortMemory.Peer {
     }
 
     @Override
-    public void cut(String reason) {
+    public void disconnect(String reason) {
         DeadlineMonitor.LOG.debug("{} is disconnected: {}", connection, reason);
         connection.close();
     }

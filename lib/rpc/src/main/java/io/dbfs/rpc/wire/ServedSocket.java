@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ServedSocket implements WireSocket {
     private final SocketChannel channel;
     private final WireTransport transport;
-    private final Duration silenceMax;
+    private final Duration stallTimeout;
     private final PortMemory memory;
     private final Consumer<Boolean> flushWanted;
     private final Runnable closed;
@@ -46,13 +46,13 @@ final class ServedSocket implements WireSocket {
     ServedSocket(
             SocketChannel channel,
             WireTransport transport,
-            Duration silenceMax,
+            Duration stallTimeout,
             PortMemory memory,
             Consumer<Boolean> flushWanted,
             Runnable closed) {
         this.channel = channel;
         this.transport = transport;
-        this.silenceMax = silenceMax;
+        this.stallTimeout = stallTimeout;
         this.memory = memory;
         this.flushWanted = flushWanted;
         this.closed = closed;
@@ -107,12 +107,12 @@ final class ServedSocket implements WireSocket {
             request.awaitClient();
         }
         long startNanos = DeadlineMonitor.CLOCK.getAsLong();
-        boolean ready = current.await(operation, silenceMax);
+        boolean ready = current.await(operation, stallTimeout);
         // A wake-up that was meant for a lingering thread can arrive late. The caller then tries again.
-        boolean woken = DeadlineMonitor.CLOCK.getAsLong() - startNanos < silenceMax.toNanos()
+        boolean woken = DeadlineMonitor.CLOCK.getAsLong() - startNanos < stallTimeout.toNanos()
                 && !Thread.currentThread().isInterrupted();
         if (!ready && !woken && channel.isOpen()) {
-            throw new SocketTimeoutException("peer " + failure + " for " + silenceMax.toSeconds() + " s");
+            throw new SocketTimeoutException("peer " + failure + " for " + stallTimeout.toSeconds() + " s");
         }
         if (request != null) {
             request.proceed();
@@ -222,7 +222,7 @@ final class ServedSocket implements WireSocket {
 
     /** Whether the peer has unread replies and has read nothing for too long. */
     boolean isStalled(long nowNanos) {
-        return nowNanos - takenNanos > silenceMax.toNanos();
+        return nowNanos - takenNanos > stallTimeout.toNanos();
     }
 
     /** Discards unsent replies after the connection has ended. Requires the send lock. */

@@ -5,7 +5,7 @@ public final class TransferRate {
     /** The rate of a peer that nothing waits for. */
     public static final double IDLE = Double.POSITIVE_INFINITY;
     /** A shorter wait says little about a peer. */
-    private static final long JUDGED_AFTER_NANOS = 1_000_000_000L;
+    private static final long MEASUREMENT_NANOS_MIN = 1_000_000_000L;
 
     private volatile long sinceNanos;
     private volatile long bytes;
@@ -37,7 +37,7 @@ public final class TransferRate {
     long pausedAgeNanos(long nowNanos) {
         long since = sinceNanos;
         long nanos = nowNanos - since;
-        return since == 0 || pausedAtNanos == 0 || nanos < JUDGED_AFTER_NANOS ? 0 : nanos;
+        return since == 0 || pausedAtNanos == 0 || nanos < MEASUREMENT_NANOS_MIN ? 0 : nanos;
     }
 
     /** Counts transferred bytes. */
@@ -62,6 +62,6 @@ public final class TransferRate {
         }
         long since = sinceNanos;
         long nanos = nowNanos - since - pausedNanos;
-        return since == 0 || nanos < JUDGED_AFTER_NANOS ? IDLE : (double) bytes / nanos;
+        return since == 0 || nanos < MEASUREMENT_NANOS_MIN ? IDLE : (double) bytes / nanos;
     }
 }

@@ -70,7 +70,7 @@ public final class WireDeadline implements AutoCloseable {
             pass("no answer in " + timeout.toMillis() + " ms");
             return NEVER_NANOS;
         }
-        if (peer != null && DeadlineMonitor.HOSTS.isSilent(peer, startNanos, nowNanos)) {
+        if (peer != null && DeadlineMonitor.HOSTS.isUnreachable(peer, startNanos, nowNanos)) {
             pass("its host does not respond");
             return NEVER_NANOS;
         }

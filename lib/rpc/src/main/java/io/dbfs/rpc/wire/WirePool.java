@@ -86,7 +86,7 @@ public final class WirePool implements AutoCloseable {
             if (connection == null) {
                 break;
             }
-            if (isFit(connection)) {
+            if (isReusable(connection)) {
                 return new Lent(connection, address, kind);
             }
             connection.close();
@@ -95,7 +95,7 @@ public final class WirePool implements AutoCloseable {
     }
 
     /** Unexpected input means that the peer has disconnected, or sent something that no exchange waits for. */
-    private static boolean isFit(WireConnection connection) {
+    private static boolean isReusable(WireConnection connection) {
         try {
             return connection.claimsCurrentSystem() && !connection.hasInput();
         } catch (IOException e) {

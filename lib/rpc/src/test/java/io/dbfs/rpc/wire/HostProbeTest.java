@@ -29,13 +29,13 @@ class HostProbeTest {
         FullBacklog peer = new FullBacklog();
         try (peer) {
             peer.fill();
-            assertFalse(hosts.isSilent(peer.address(), 0, SECOND));
+            assertFalse(hosts.isUnreachable(peer.address(), 0, SECOND));
             assertEquals(0, submitted.size());
-            assertFalse(hosts.isSilent(peer.address(), 0, 2 * SECOND));
-            assertFalse(hosts.isSilent(peer.address(), 0, 3 * SECOND));
+            assertFalse(hosts.isUnreachable(peer.address(), 0, 2 * SECOND));
+            assertFalse(hosts.isUnreachable(peer.address(), 0, 3 * SECOND));
             assertEquals(1, submitted.size());
             answer();
-            assertTrue(hosts.isSilent(peer.address(), 0, 3 * SECOND));
+            assertTrue(hosts.isUnreachable(peer.address(), 0, 3 * SECOND));
         }
     }
 
@@ -44,9 +44,9 @@ class HostProbeTest {
         FullBacklog peer = new FullBacklog();
         try (peer) {
             peer.fill();
-            assertFalse(hosts.isSilent(peer.address(), 0, 2 * SECOND));
+            assertFalse(hosts.isUnreachable(peer.address(), 0, 2 * SECOND));
             answer();
-            assertFalse(hosts.isSilent(peer.address(), SECOND, 4 * SECOND));
+            assertFalse(hosts.isUnreachable(peer.address(), SECOND, 4 * SECOND));
             assertEquals(1, submitted.size());
         }
     }
@@ -55,11 +55,11 @@ class HostProbeTest {
     void aPortThatAcceptsIsAskedAgainLater() throws IOException {
         try (ServerSocket peer = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), peer.getLocalPort());
-            assertFalse(hosts.isSilent(address, 0, 2 * SECOND));
+            assertFalse(hosts.isUnreachable(address, 0, 2 * SECOND));
             answer();
-            assertFalse(hosts.isSilent(address, 0, 3 * SECOND));
+            assertFalse(hosts.isUnreachable(address, 0, 3 * SECOND));
             assertEquals(0, submitted.size());
-            assertFalse(hosts.isSilent(address, 0, 5 * SECOND));
+            assertFalse(hosts.isUnreachable(address, 0, 5 * SECOND));
             assertEquals(1, submitted.size());
         }
     }
@@ -70,9 +70,9 @@ class HostProbeTest {
         try (ServerSocket peer = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
             closed = new InetSocketAddress(InetAddress.getLoopbackAddress(), peer.getLocalPort());
         }
-        assertFalse(hosts.isSilent(closed, 0, 2 * SECOND));
+        assertFalse(hosts.isUnreachable(closed, 0, 2 * SECOND));
         answer();
-        assertFalse(hosts.isSilent(closed, 0, 3 * SECOND));
+        assertFalse(hosts.isUnreachable(closed, 0, 3 * SECOND));
     }
 
     @Test

@@ -30,7 +30,7 @@ class PortMemoryTest {
         assertThrows(
                 IOException.class,
                 () -> memory.take(1, () -> {
-                    rounds.add(peers.stream().map(peer -> peer.isCut).toList());
+                    rounds.add(peers.stream().map(peer -> peer.isDisconnected).toList());
                     return rounds.size() < 4;
                 }));
         assertEquals(List.of(false, true, false), rounds.get(1));
@@ -40,7 +40,7 @@ class PortMemoryTest {
     /** Holds memory and waits for more. */
     private static final class Blocked implements PortMemory.Peer {
         private final long ageNanos;
-        private boolean isCut;
+        private boolean isDisconnected;
 
         Blocked(long ageNanos) {
             this.ageNanos = ageNanos;
@@ -58,12 +58,12 @@ class PortMemoryTest {
 
         @Override
         public long bytes() {
-            return isCut ? 0 : 1;
+            return isDisconnected ? 0 : 1;
         }
 
         @Override
-        public void cut(String reason) {
-            isCut = true;
+        public void disconnect(String reason) {
+            isDisconnected = true;
         }
     }
 

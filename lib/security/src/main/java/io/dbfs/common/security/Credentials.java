@@ -97,7 +97,7 @@ public record Credentials(
      */
     static Credentials loadForeign(Path directory) throws IOException {
         List<X509Certificate> chain = certificates(directory.resolve(CHAIN_FILE));
-        return new Credentials(Pem.key(directory.resolve(KEY_FILE)), chain, chain, Set.of(), false);
+        return new Credentials(Pem.key(directory.resolve(KEY_FILE)), chain, chain, Set.of(), /* allowsPlain= */ false);
     }
 
     /** Whether the credentials in a directory are of a system that allows plain connections. */

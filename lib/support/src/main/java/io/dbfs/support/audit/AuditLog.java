@@ -47,7 +47,7 @@ public final class AuditLog implements AutoCloseable {
     public static final String DONE = "done";
 
     /** Refusals in a minute of those without a certificate: they are not to push the others out of the log. */
-    static final int STRANGERS_PER_MINUTE = 60;
+    static final int ANONYMOUS_PER_MINUTE = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     /** Earlier files that are kept. */
@@ -173,13 +173,13 @@ public final class AuditLog implements AutoCloseable {
             strangers = 0;
         }
         strangers++;
-        if (strangers == STRANGERS_PER_MINUTE + 1) {
+        if (strangers == ANONYMOUS_PER_MINUTE + 1) {
             LOG.warn(
                     "more than {} unauthenticated calls were refused in one minute; further ones are omitted"
                             + " from the audit log",
-                    STRANGERS_PER_MINUTE);
+                    ANONYMOUS_PER_MINUTE);
         }
-        return strangers <= STRANGERS_PER_MINUTE;
+        return strangers <= ANONYMOUS_PER_MINUTE;
     }
 
     private void write(Path path, String line) {

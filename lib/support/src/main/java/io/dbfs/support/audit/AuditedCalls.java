@@ -60,26 +60,26 @@ public final class AuditedCalls implements RefusedCalls {
             Source source = new Source(
                     Callers.IDENTITY.get(),
                     ClientAddress.of(call.getAttributes()).orElse(null));
-            Noted<Q, A> noted = new Noted<>(call, source);
+            RecordingCall<Q, A> recorded = new RecordingCall<>(call, source);
             return new SimpleForwardingServerCallListener<>(
-                    method.getServerCallHandler().startCall(noted, headers)) {
+                    method.getServerCallHandler().startCall(recorded, headers)) {
                 @Override
                 public void onMessage(Q request) {
-                    noted.action = AuditTemplate.fill(action, (Message) request);
-                    noted.subject = AuditTemplate.fill(policy.declaration().getAuditSubject(), (Message) request);
+                    recorded.action = AuditTemplate.fill(action, (Message) request);
+                    recorded.subject = AuditTemplate.fill(policy.declaration().getAuditSubject(), (Message) request);
                     super.onMessage(request);
                 }
             };
         });
     }
 
-    private final class Noted<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    private final class RecordingCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
         private final Source source;
         private volatile String action = "";
         private volatile String subject = "";
 
-        Noted(ServerCall<Q, A> call, Source source) {
+        RecordingCall(ServerCall<Q, A> call, Source source) {
             super(call);
 
             this.source = source;

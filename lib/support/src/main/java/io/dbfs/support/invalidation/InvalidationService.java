@@ -32,7 +32,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
     private static final long BATCH_MILLIS_MIN = 5;
     private static final long BATCH_MILLIS_MAX = 250;
 
-    private final InvalidationSubscribers watchers;
+    private final InvalidationSubscribers subscribers;
     private final LongFunction<CompletableFuture<Void>> leadership;
     private final Function<Throwable, Refusal> refusals;
     private final LongSupplier nanoTime;
@@ -46,11 +46,11 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
      * @param nanoTime a monotonic clock
      */
     public InvalidationService(
-            InvalidationSubscribers watchers,
+            InvalidationSubscribers subscribers,
             LongFunction<CompletableFuture<Void>> leadership,
             Function<Throwable, Refusal> refusals,
             LongSupplier nanoTime) {
-        this.watchers = watchers;
+        this.subscribers = subscribers;
         this.leadership = leadership;
         this.refusals = refusals;
         this.nanoTime = nanoTime;
@@ -86,7 +86,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
     private final class Stream implements StreamObserver<WatchRequest> {
         private final ServerCallStreamObserver<WatchReply> replies;
         private final AtomicBoolean over = new AtomicBoolean();
-        private volatile @Nullable InvalidationSubscriber watcher;
+        private volatile @Nullable InvalidationSubscriber streamSubscriber;
 
         Stream(ServerCallStreamObserver<WatchReply> replies) {
             this.replies = replies;
@@ -95,7 +95,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // The stage handles every outcome.
         public void onNext(WatchRequest request) {
-            InvalidationSubscriber current = watcher;
+            InvalidationSubscriber current = streamSubscriber;
             boolean begins = current == null;
             if (current == null) {
                 current = new InvalidationSubscriber(
@@ -108,7 +108,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
                 if (request.getReportsCachedInodes()) {
                     current.reportsCachedInodes();
                 }
-                watcher = current;
+                streamSubscriber = current;
             }
             // Also of later requests: the thread that ended the stream may not have seen the subscriber.
             if (over.get()) {
@@ -117,11 +117,11 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
             if (begins) {
                 // Before leadership is confirmed: changes are sent from now on, and the first reply invalidates
                 // everything older.
-                watchers.add(current);
+                subscribers.add(current);
             }
             InvalidationSubscriber subscriber = current;
             subscriber.acknowledged(request.getAcknowledged());
-            subscriber.unwatchNames(request.getUnusedDirectoriesList());
+            subscriber.unsubscribeFromNames(request.getUnusedDirectoriesList());
             leadership.apply(request.getSession()).whenComplete((leads, failure) -> {
                 if (failure == null) {
                     subscriber.answer(request.getPing());
@@ -144,7 +144,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
         }
 
         private void ready() {
-            InvalidationSubscriber subscriber = watcher;
+            InvalidationSubscriber subscriber = streamSubscriber;
             if (subscriber != null) {
                 subscriber.flush();
             }
@@ -155,10 +155,10 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
             // Before the subscriber is looked for: a request that makes one after that does not use it.
             boolean first = over.compareAndSet(false, true);
             streams.remove(this);
-            InvalidationSubscriber subscriber = watcher;
+            InvalidationSubscriber subscriber = streamSubscriber;
             if (subscriber != null) {
                 subscriber.end();
-                watchers.ended(subscriber);
+                subscribers.ended(subscriber);
             }
             return first;
         }

@@ -170,10 +170,10 @@ final class InvalidationSubscriber {
             Collection<Long> changedInodes, Collection<ChangedEntry> changedEntries, Collection<Long> awaited) {
         followMoves(changedInodes, changedEntries);
         if (ended) {
-            boolean watched = cachesAny(changedEntries)
+            boolean isSubscribed = cachesAny(changedEntries)
                     || !Collections.disjoint(awaited, subscriptions)
                     || !Collections.disjoint(awaited, unacknowledged.keySet());
-            return watched ? leaseRunsOut() : DONE;
+            return isSubscribed ? leaseRunsOut() : DONE;
         }
         note(changedInodes, changedEntries);
         CompletableFuture<Void> done = cachesAny(changedEntries) ? nextReplyIsTaken() : DONE;
@@ -219,7 +219,7 @@ final class InvalidationSubscriber {
 
     /** The permissions of an inode of this directory have changed. Completes when the mount no longer uses the earlier ones. */
     synchronized CompletableFuture<Void> permissionsChanged(long inode, long directory) {
-        return invalidatePermissions(List.of(inode), directory, false);
+        return invalidatePermissions(List.of(inode), directory, /* awaited= */ false);
     }
 
     @GuardedBy("this")
@@ -261,7 +261,7 @@ final class InvalidationSubscriber {
 
     /** The mount returns a lease. It caches names and inodes under it that it has never requested from this process. */
     synchronized void leaseReturned(long lease) {
-        watchNames(lease);
+        subscribeToNames(lease);
         cached.addWithEntries(lease);
         limit();
     }
@@ -299,10 +299,10 @@ final class InvalidationSubscriber {
     }
 
     /**
-     * The mount caches names of this directory from now on, until {@link #unwatchNames}. Also after the stream has ended, as in
-     * {@link #watch}.
+     * The mount caches names of this directory from now on, until {@link #unsubscribeFromNames}. Also after the stream has ended, as in
+     * {@link #subscribe}.
      */
-    synchronized void watchNames(long directory) {
+    synchronized void subscribeToNames(long directory) {
         if (names.isFullFor(directory)) {
             names.clear(number + 1);
             everythingChanged();
@@ -311,7 +311,7 @@ final class InvalidationSubscriber {
     }
 
     /** The mount has no use for the names of these directories. It is asked to drop them, since it may just be reading some. */
-    synchronized void unwatchNames(Collection<Long> unused) {
+    synchronized void unsubscribeFromNames(Collection<Long> unused) {
         if (unused.isEmpty()) {
             return;
         }
@@ -335,7 +335,7 @@ final class InvalidationSubscriber {
      * Subscribes to the next change of a file, or the next new name in a directory. Also after the stream has ended: the mount
      * may not have noticed yet, and may cache a reply for the rest of its lease.
      */
-    synchronized void watch(long inode) {
+    synchronized void subscribe(long inode) {
         if (!subscriptions.remove(inode) && subscriptions.size() >= SUBSCRIPTIONS_MAX && !ended) {
             // They are evicted as if they had changed: the mount reads them again if needed.
             List<Long> oldest = subscriptions.stream().limit(EVICTION_BATCH).toList();

@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  */
 public final class InvalidationSubscribers {
     private final LongSupplier nanoTime;
-    private final List<InvalidationSubscriber> watchers = new CopyOnWriteArrayList<>();
+    private final List<InvalidationSubscriber> subscribers = new CopyOnWriteArrayList<>();
     private volatile long graceEndsNanos;
     private volatile LongConsumer streamEnded = session -> {};
 
@@ -41,7 +41,7 @@ public final class InvalidationSubscribers {
      */
     public void succeed() {
         graceEndsNanos = nanoTime.getAsLong() + CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
-        watchers.forEach(InvalidationSubscriber::everythingChanged);
+        subscribers.forEach(InvalidationSubscriber::everythingChanged);
     }
 
     /** Sets the listener that is given the session of each stream that ends. It must not block. */
@@ -49,24 +49,25 @@ public final class InvalidationSubscribers {
         streamEnded = listener;
     }
 
-    void ended(InvalidationSubscriber watcher) {
-        streamEnded.accept(watcher.session());
+    void ended(InvalidationSubscriber subscriber) {
+        streamEnded.accept(subscriber.session());
     }
 
-    void add(InvalidationSubscriber watcher) {
-        watchers.removeIf(InvalidationSubscriber::isExpired);
-        watchers.add(watcher);
+    void add(InvalidationSubscriber subscriber) {
+        subscribers.removeIf(InvalidationSubscriber::isExpired);
+        subscribers.add(subscriber);
     }
 
     /**
      * Names and identities changed; notifies all mounts except the originator. Completes when no other mount serves the old names
      * from its cache, as in {@link #contentsChanged}.
      *
-     * @param extended directories with new names, to which sessions may {@link #watch subscribe}
+     * @param extended directories with new names, to which sessions may {@link #subscribe subscribe}
      */
     public CompletableFuture<Void> namesChanged(
             Collection<Long> inodes, Collection<ChangedEntry> entries, Collection<Long> extended, long originator) {
-        return notifyOthers(originator, !entries.isEmpty(), watcher -> watcher.changed(inodes, entries, extended));
+        return notifyOthers(
+                originator, !entries.isEmpty(), subscriber -> subscriber.changed(inodes, entries, extended));
     }
 
     /**
@@ -76,7 +77,8 @@ public final class InvalidationSubscribers {
      * @param directory the inode's parent, or 0 if it has none
      */
     public CompletableFuture<Void> permissionsChanged(long inode, long directory, long originator) {
-        return notifyOthers(originator, true, watcher -> watcher.permissionsChanged(inode, directory));
+        return notifyOthers(
+                originator, /* awaited= */ true, subscriber -> subscriber.permissionsChanged(inode, directory));
     }
 
     /**
@@ -85,9 +87,9 @@ public final class InvalidationSubscribers {
      */
     public CompletableFuture<Void> sending(long session, Collection<Long> inodes) {
         List<Acknowledgement> awaited = new ArrayList<>();
-        for (InvalidationSubscriber watcher : watchers) {
-            if (session != 0 && watcher.session() == session) {
-                CompletableFuture<Void> one = watcher.sending(inodes);
+        for (InvalidationSubscriber subscriber : subscribers) {
+            if (session != 0 && subscriber.session() == session) {
+                CompletableFuture<Void> one = subscriber.sending(inodes);
                 if (!one.isDone()) {
                     awaited.add(new Acknowledgement(session, one));
                 }
@@ -98,9 +100,9 @@ public final class InvalidationSubscribers {
 
     /** The session is about to return these leases, and keeps what they covered in its cache. */
     public void leasesReturned(long session, Collection<Long> leases) {
-        for (InvalidationSubscriber watcher : watchers) {
-            if (session != 0 && watcher.session() == session) {
-                leases.forEach(watcher::leaseReturned);
+        for (InvalidationSubscriber subscriber : subscribers) {
+            if (session != 0 && subscriber.session() == session) {
+                leases.forEach(subscriber::leaseReturned);
             }
         }
     }
@@ -110,13 +112,13 @@ public final class InvalidationSubscribers {
      * directory, from its cache.
      */
     public CompletableFuture<Void> directoryLeased(long directory, Collection<Long> inodes, long holder) {
-        return notifyOthers(holder, true, watcher -> watcher.directoryLeased(directory, inodes));
+        return notifyOthers(holder, /* awaited= */ true, subscriber -> subscriber.directoryLeased(directory, inodes));
     }
 
     /** Anything that this session has cached may be stale. */
     public void invalidateAll(long session) {
-        watchers.stream()
-                .filter(watcher -> watcher.session() == session)
+        subscribers.stream()
+                .filter(subscriber -> subscriber.session() == session)
                 .forEach(InvalidationSubscriber::everythingChanged);
     }
 
@@ -124,13 +126,13 @@ public final class InvalidationSubscribers {
      * The session is about to read names of these directories. Each later change of a name there waits for it. To be called
      * before reading.
      */
-    public void watchNames(long session, Collection<Long> directories) {
+    public void subscribeToNames(long session, Collection<Long> directories) {
         if (session == 0) {
             return;
         }
-        for (InvalidationSubscriber watcher : watchers) {
-            if (watcher.session() == session) {
-                directories.forEach(watcher::watchNames);
+        for (InvalidationSubscriber subscriber : subscribers) {
+            if (subscriber.session() == session) {
+                directories.forEach(subscriber::subscribeToNames);
             }
         }
     }
@@ -139,13 +141,13 @@ public final class InvalidationSubscribers {
      * The session is about to read these files, or the names of these directories, and subscribes to the next change. To be
      * called before reading.
      */
-    public void watch(long session, Collection<Long> inodes) {
+    public void subscribe(long session, Collection<Long> inodes) {
         if (session == 0) {
             return;
         }
-        for (InvalidationSubscriber watcher : watchers) {
-            if (watcher.session() == session) {
-                inodes.forEach(watcher::watch);
+        for (InvalidationSubscriber subscriber : subscribers) {
+            if (subscriber.session() == session) {
+                inodes.forEach(subscriber::subscribe);
             }
         }
     }
@@ -155,18 +157,19 @@ public final class InvalidationSubscribers {
      * always within {@link CacheLeaseTimes#LEASE_AT_LEADER}.
      */
     public CompletableFuture<Void> contentsChanged(Collection<Long> inodes, long originator) {
-        return notifyOthers(originator, !inodes.isEmpty(), watcher -> watcher.changed(List.of(), List.of(), inodes));
+        return notifyOthers(
+                originator, !inodes.isEmpty(), subscriber -> subscriber.changed(List.of(), List.of(), inodes));
     }
 
     /** @param awaited whether mounts of an earlier leader may have cached something of it that they must not use any more */
     private CompletableFuture<Void> notifyOthers(
             long originator, boolean awaited, Function<InvalidationSubscriber, CompletableFuture<Void>> change) {
         List<Acknowledgement> awaitedMounts = new ArrayList<>();
-        for (InvalidationSubscriber watcher : watchers) {
-            if (watcher.session() != originator) {
-                CompletableFuture<Void> one = change.apply(watcher);
+        for (InvalidationSubscriber subscriber : subscribers) {
+            if (subscriber.session() != originator) {
+                CompletableFuture<Void> one = change.apply(subscriber);
                 if (!one.isDone()) {
-                    awaitedMounts.add(new Acknowledgement(watcher.session(), one));
+                    awaitedMounts.add(new Acknowledgement(subscriber.session(), one));
                 }
             }
         }

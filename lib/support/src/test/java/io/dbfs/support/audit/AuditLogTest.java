@@ -67,7 +67,7 @@ class AuditLogTest {
     @Test
     void strangersCannotPushTheOthersOut() throws IOException {
         try (AuditLog log = open(AuditLog.DEFAULT_BYTES_MAX)) {
-            for (int i = 0; i < 2 * AuditLog.STRANGERS_PER_MINUTE; i++) {
+            for (int i = 0; i < 2 * AuditLog.ANONYMOUS_PER_MINUTE; i++) {
                 log.add(STRANGER, "join", "node/a", "refused");
             }
             log.add(ADMIN, "revoke", "node/a", "refused");
@@ -75,7 +75,7 @@ class AuditLogTest {
             now = now.plusSeconds(60);
             log.add(STRANGER, "join", "node/a", "refused");
         }
-        assertEquals(AuditLog.STRANGERS_PER_MINUTE + 3, lines("audit.log").size());
+        assertEquals(AuditLog.ANONYMOUS_PER_MINUTE + 3, lines("audit.log").size());
     }
 
     private static String mode(Path path) throws IOException {

@@ -27,8 +27,8 @@ final class InvalidationSubscribersTest {
     private final List<WatchReply> told = new ArrayList<>();
     private long nowNanos = 1_000_000_000;
     private boolean ready = true;
-    private final InvalidationSubscribers watchers = new InvalidationSubscribers(() -> nowNanos);
-    private final InvalidationSubscriber watcher =
+    private final InvalidationSubscribers subscribers = new InvalidationSubscribers(() -> nowNanos);
+    private final InvalidationSubscriber mountSubscriber =
             new InvalidationSubscriber(HERE, told::add, () -> ready, () -> nowNanos, false, Runnable::run);
 
     private static ChangedEntry entry(String name) {
@@ -39,14 +39,15 @@ final class InvalidationSubscribersTest {
     }
 
     private void begin() {
-        watchers.add(watcher);
-        watcher.answer(1);
+        subscribers.add(mountSubscriber);
+        mountSubscriber.answer(1);
         told.clear();
     }
 
     /** Changes names that no mount has cached, so that nothing is awaited. */
     private void change(List<Long> inodes, List<ChangedEntry> entries, long originator) {
-        assertTrue(watchers.namesChanged(inodes, entries, List.of(), originator).isDone());
+        assertTrue(
+                subscribers.namesChanged(inodes, entries, List.of(), originator).isDone());
     }
 
     private WatchReply only() {
@@ -56,10 +57,10 @@ final class InvalidationSubscribersTest {
 
     @Test
     void aStreamBeginsWithEverythingOnceLeadershipIsProven() {
-        watchers.add(watcher);
+        subscribers.add(mountSubscriber);
         change(List.of(5L), List.of(), THERE);
         assertTrue(told.isEmpty(), "nothing is told before");
-        watcher.answer(7);
+        mountSubscriber.answer(7);
         assertTrue(only().getEverything());
         assertEquals(7, only().getPing());
         assertEquals(1, only().getNumber());
@@ -69,13 +70,14 @@ final class InvalidationSubscribersTest {
     @Test
     void aChangeContinuesWithoutTheLockOfTheMountThatItWaitedFor() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
+        subscribers.subscribe(HERE, List.of(FILE));
         List<CompletableFuture<Boolean>> locked = Stream.of(
-                        watchers.contentsChanged(List.of(FILE), THERE), watchers.permissionsChanged(FILE, 1, THERE))
-                .map(change -> change.thenApply(done -> Thread.holdsLock(watcher)))
+                        subscribers.contentsChanged(List.of(FILE), THERE),
+                        subscribers.permissionsChanged(FILE, 1, THERE))
+                .map(change -> change.thenApply(done -> Thread.holdsLock(mountSubscriber)))
                 .toList();
 
-        watcher.acknowledged(told.get(told.size() - 1).getNumber());
+        mountSubscriber.acknowledged(told.get(told.size() - 1).getNumber());
 
         assertEquals(
                 List.of(false, false),
@@ -89,7 +91,7 @@ final class InvalidationSubscribersTest {
         int excess = 30_000;
 
         for (long inode = 1; inode <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + excess; inode++) {
-            watcher.watch(inode);
+            mountSubscriber.subscribe(inode);
         }
 
         assertTrue(told.size() <= 30, told.size() + " messages");
@@ -113,7 +115,7 @@ final class InvalidationSubscribersTest {
         List<Runnable> later = new ArrayList<>();
         InvalidationSubscriber subscriber =
                 new InvalidationSubscriber(HERE, told::add, () -> ready, () -> nowNanos, false, later::add);
-        watchers.add(subscriber);
+        subscribers.add(subscriber);
         subscriber.answer(1);
         told.clear();
         change(List.of(5L), List.of(entry("a")), THERE);
@@ -127,8 +129,8 @@ final class InvalidationSubscribersTest {
         assertEquals(List.of(7L), only().getInodesList());
         told.clear();
         change(List.of(5L), List.of(entry("a")), THERE);
-        subscriber.watchNames(1);
-        CompletableFuture<Void> awaited = watchers.namesChanged(List.of(6L), List.of(entry("a")), List.of(), THERE);
+        subscriber.subscribeToNames(1);
+        CompletableFuture<Void> awaited = subscribers.namesChanged(List.of(6L), List.of(entry("a")), List.of(), THERE);
         assertFalse(awaited.isDone());
         assertEquals(List.of(5L, 6L), only().getInodesList(), "at once, with what is awaited");
     }
@@ -137,14 +139,14 @@ final class InvalidationSubscribersTest {
     void aLimitedMountLearnsOnlyNamesOfDirectoriesThatItHasRead() {
         InvalidationSubscriber limited =
                 new InvalidationSubscriber(HERE, told::add, () -> ready, () -> nowNanos, true, Runnable::run);
-        watchers.add(limited);
+        subscribers.add(limited);
         limited.answer(1);
         told.clear();
         change(List.of(5L), List.of(entry("secret")), THERE);
         assertEquals(List.of(), only().getEntriesList());
         told.clear();
-        limited.watchNames(1);
-        CompletableFuture<Void> unused = watchers.namesChanged(List.of(5L), List.of(entry("a")), List.of(), THERE);
+        limited.subscribeToNames(1);
+        CompletableFuture<Void> unused = subscribers.namesChanged(List.of(5L), List.of(entry("a")), List.of(), THERE);
         assertEquals(List.of(entry("a")), only().getEntriesList());
     }
 
@@ -154,10 +156,10 @@ final class InvalidationSubscribersTest {
         ready = false;
         change(List.of(5L), List.of(), THERE);
         change(List.of(5L, 6L), List.of(), THERE);
-        watcher.answer(2);
+        mountSubscriber.answer(2);
         assertTrue(told.isEmpty());
         ready = true;
-        watcher.flush();
+        mountSubscriber.flush();
         assertEquals(List.of(5L, 6L), only().getInodesList());
         assertEquals(2, only().getPing(), "the answer vouches for what comes with it");
     }
@@ -170,7 +172,7 @@ final class InvalidationSubscribersTest {
             change(List.of(inode), List.of(), THERE);
         }
         ready = true;
-        watcher.flush();
+        mountSubscriber.flush();
         assertTrue(only().getEverything());
         assertEquals(0, only().getInodesCount());
         change(List.of(5L), List.of(), THERE);
@@ -180,35 +182,35 @@ final class InvalidationSubscribersTest {
     @Test
     void contentsAreToldOnceToThoseWhoAsked() {
         begin();
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         assertTrue(told.isEmpty(), "nobody asked for the file");
-        watchers.watch(HERE, List.of(FILE));
-        CompletableFuture<Void> first = watchers.contentsChanged(List.of(FILE), THERE);
+        subscribers.subscribe(HERE, List.of(FILE));
+        CompletableFuture<Void> first = subscribers.contentsChanged(List.of(FILE), THERE);
         assertEquals(List.of(FILE), only().getInodesList());
         assertFalse(first.isDone(), "the mount may still serve what was before");
-        CompletableFuture<Void> second = watchers.contentsChanged(List.of(FILE), THERE);
+        CompletableFuture<Void> second = subscribers.contentsChanged(List.of(FILE), THERE);
         assertFalse(second.isDone(), "what the first change waits for, the next does");
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertTrue(first.isDone());
         assertTrue(second.isDone());
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         assertEquals(1, told.size(), "told once");
     }
 
     @Test
     void theRequestNamesTheMountsThatItWaitsFor() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
+        subscribers.subscribe(HERE, List.of(FILE));
         RequestsInFlight requests = new RequestsInFlight(() -> nowNanos);
         ServedRequest request = requests.begin("write", Attributes.EMPTY);
         ServedRequest.run(request, () -> {
-            CompletableFuture<Void> unused = watchers.contentsChanged(List.of(FILE), THERE);
+            CompletableFuture<Void> unused = subscribers.contentsChanged(List.of(FILE), THERE);
         });
         nowNanos += TimeUnit.SECONDS.toNanos(2);
         SlowRequest slow = requests.slow(caller -> "").get(0);
         assertEquals("mounts that may have it in their caches", slow.getWaitsFor());
         assertEquals(List.of(HERE), slow.getSessionsList());
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertEquals("", requests.slow(caller -> "").get(0).getWaitsFor());
         request.end();
     }
@@ -216,60 +218,65 @@ final class InvalidationSubscribersTest {
     @Test
     void aNameWaitsForThoseWhoKnowAllNamesOfItsDirectory() {
         begin();
-        assertTrue(watchers.namesChanged(List.of(5L), List.of(entry("a")), List.of(5L), THERE)
+        assertTrue(subscribers
+                .namesChanged(List.of(5L), List.of(entry("a")), List.of(5L), THERE)
                 .isDone());
-        watchers.watch(HERE, List.of(5L));
+        subscribers.subscribe(HERE, List.of(5L));
         told.clear();
         change(List.of(5L), List.of(entry("a")), THERE);
         told.clear();
-        CompletableFuture<Void> made = watchers.namesChanged(List.of(5L), List.of(entry("b")), List.of(5L), THERE);
+        CompletableFuture<Void> made = subscribers.namesChanged(List.of(5L), List.of(entry("b")), List.of(5L), THERE);
         assertFalse(made.isDone());
         assertEquals(List.of(5L), only().getInodesList());
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertTrue(made.isDone());
-        assertTrue(watchers.namesChanged(List.of(5L), List.of(entry("c")), List.of(5L), THERE)
+        assertTrue(subscribers
+                .namesChanged(List.of(5L), List.of(entry("c")), List.of(5L), THERE)
                 .isDone());
     }
 
     @Test
     void eachChangeOfANameWaitsForThoseWhoCacheNamesOfItsDirectory() {
         begin();
-        watchers.watchNames(HERE, List.of(1L));
-        CompletableFuture<Void> first = watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
-        CompletableFuture<Void> second = watchers.namesChanged(List.of(1L), List.of(entry("b")), List.of(), THERE);
-        CompletableFuture<Void> own = watchers.namesChanged(List.of(1L), List.of(entry("b")), List.of(), HERE);
+        subscribers.subscribeToNames(HERE, List.of(1L));
+        CompletableFuture<Void> first = subscribers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
+        CompletableFuture<Void> second = subscribers.namesChanged(List.of(1L), List.of(entry("b")), List.of(), THERE);
+        CompletableFuture<Void> own = subscribers.namesChanged(List.of(1L), List.of(entry("b")), List.of(), HERE);
         assertTrue(own.isDone());
         assertFalse(first.isDone());
-        watcher.acknowledged(told.get(0).getNumber());
+        mountSubscriber.acknowledged(told.get(0).getNumber());
         assertTrue(first.isDone());
         assertFalse(second.isDone(), "the mount may still use that name");
-        watcher.acknowledged(told.get(1).getNumber());
+        mountSubscriber.acknowledged(told.get(1).getNumber());
         assertTrue(second.isDone());
         ChangedEntry elsewhere = entry("a").toBuilder().setParent(2).build();
-        assertTrue(watchers.namesChanged(List.of(2L), List.of(elsewhere), List.of(), THERE)
+        assertTrue(subscribers
+                .namesChanged(List.of(2L), List.of(elsewhere), List.of(), THERE)
                 .isDone());
     }
 
     @Test
     void nobodyWaitsForNamesOfAMountWhoseLeaseHasRunOut() {
         begin();
-        watchers.watchNames(HERE, List.of(1L));
+        subscribers.subscribeToNames(HERE, List.of(1L));
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         change(List.of(1L), List.of(entry("a")), THERE);
-        watcher.answer(2);
-        assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
+        mountSubscriber.answer(2);
+        assertFalse(subscribers
+                .namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
                 .isDone());
     }
 
     @Test
     void namesOfALostMountAreWaitedForWhileItsLeaseLasts() {
         begin();
-        watchers.watchNames(HERE, List.of(1L));
-        watcher.end();
-        watchers.watchNames(HERE, List.of(2L));
+        subscribers.subscribeToNames(HERE, List.of(1L));
+        mountSubscriber.end();
+        subscribers.subscribeToNames(HERE, List.of(2L));
         for (long directory = 1; directory <= 2; directory++) {
             ChangedEntry removed = entry("a").toBuilder().setParent(directory).build();
-            assertFalse(watchers.namesChanged(List.of(directory), List.of(removed), List.of(), THERE)
+            assertFalse(subscribers
+                    .namesChanged(List.of(directory), List.of(removed), List.of(), THERE)
                     .isDone());
         }
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
@@ -278,8 +285,9 @@ final class InvalidationSubscribersTest {
 
     @Test
     void aNewLeaderWaitsForNamesThatMountsOfTheOneBeforeMayCache() {
-        watchers.succeed();
-        assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
+        subscribers.succeed();
+        assertFalse(subscribers
+                .namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
                 .isDone());
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         change(List.of(1L), List.of(entry("a")), THERE);
@@ -288,18 +296,19 @@ final class InvalidationSubscribersTest {
     @Test
     void aMountIsNotWaitedForInDirectoriesThatItDoesNotUseOnceItHasDroppedTheirNames() {
         begin();
-        watchers.watchNames(HERE, List.of(1L));
-        watcher.unwatchNames(List.of(1L, 2L));
+        subscribers.subscribeToNames(HERE, List.of(1L));
+        mountSubscriber.unsubscribeFromNames(List.of(1L, 2L));
         assertEquals(List.of(1L), only().getDirectoriesList());
-        CompletableFuture<Void> early = watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
+        CompletableFuture<Void> early = subscribers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
         assertFalse(early.isDone(), "a request may just bring a name");
-        watcher.acknowledged(told.get(1).getNumber());
+        mountSubscriber.acknowledged(told.get(1).getNumber());
         assertTrue(early.isDone());
         told.clear();
         change(List.of(1L), List.of(entry("a")), THERE);
         assertEquals(List.of(), only().getEntriesList(), "only its attributes");
-        watchers.watchNames(HERE, List.of(1L));
-        assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
+        subscribers.subscribeToNames(HERE, List.of(1L));
+        assertFalse(subscribers
+                .namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
                 .isDone());
     }
 
@@ -307,12 +316,12 @@ final class InvalidationSubscribersTest {
     void aMountThatCachesNamesOfTooManyDirectoriesIsToldToForgetThemAndWaitedFor() {
         begin();
         for (long directory = 1; directory <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L; directory++) {
-            watchers.watchNames(HERE, List.of(directory));
+            subscribers.subscribeToNames(HERE, List.of(directory));
         }
         assertTrue(only().getEverything());
-        CompletableFuture<Void> made = watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
+        CompletableFuture<Void> made = subscribers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE);
         assertFalse(made.isDone(), "the mount may not have forgotten it yet");
-        watcher.acknowledged(told.get(1).getNumber());
+        mountSubscriber.acknowledged(told.get(1).getNumber());
         assertTrue(made.isDone());
         change(List.of(1L), List.of(entry("a")), THERE);
     }
@@ -321,110 +330,111 @@ final class InvalidationSubscribersTest {
     void aLimitedMountThatCachesTooManyIsWaitedForAsWell() {
         InvalidationSubscriber limited =
                 new InvalidationSubscriber(HERE, told::add, () -> ready, () -> nowNanos, true, Runnable::run);
-        watchers.add(limited);
+        subscribers.add(limited);
         limited.answer(1);
         for (long directory = 1; directory <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L; directory++) {
-            limited.watchNames(directory);
+            limited.subscribeToNames(directory);
         }
-        assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
+        assertFalse(subscribers
+                .namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
                 .isDone());
     }
 
     @Test
     void changesThatBecomeEverythingAreAcknowledgedWithIt() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
+        subscribers.subscribe(HERE, List.of(FILE));
         ready = false;
         for (long inode = 1_000; inode < 1_000 + InvalidationSubscriber.CHANGES_MAX; inode++) {
             change(List.of(inode), List.of(), THERE);
         }
-        CompletableFuture<Void> changed = watchers.contentsChanged(List.of(FILE), THERE);
+        CompletableFuture<Void> changed = subscribers.contentsChanged(List.of(FILE), THERE);
         ready = true;
-        watcher.flush();
+        mountSubscriber.flush();
         assertTrue(only().getEverything());
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertTrue(changed.isDone());
     }
 
     @Test
     void whoChangesAFileKeepsBeingToldOfItsNextChange() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
-        assertTrue(watchers.contentsChanged(List.of(FILE), HERE).isDone());
-        assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        subscribers.subscribe(HERE, List.of(FILE));
+        assertTrue(subscribers.contentsChanged(List.of(FILE), HERE).isDone());
+        assertFalse(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         assertEquals(List.of(FILE), only().getInodesList());
     }
 
     @Test
     void aWriterDoesNotWaitForeverForAMountThatIsSilent() throws Exception {
         begin();
-        watchers.watch(HERE, List.of(FILE));
-        watchers.contentsChanged(List.of(FILE), THERE).get(60, TimeUnit.SECONDS);
+        subscribers.subscribe(HERE, List.of(FILE));
+        subscribers.contentsChanged(List.of(FILE), THERE).get(60, TimeUnit.SECONDS);
     }
 
     @Test
     void aMountThatHasBeenSilentForItsLeaseIsNotWaitedFor() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
+        subscribers.subscribe(HERE, List.of(FILE));
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
     @Test
     void aLostMountIsWaitedForWhileItsLeaseLasts() {
         begin();
-        watchers.watch(HERE, List.of(FILE));
-        watcher.end();
-        assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        subscribers.subscribe(HERE, List.of(FILE));
+        mountSubscriber.end();
+        assertFalse(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
-        assertTrue(watcher.isExpired());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(mountSubscriber.isExpired());
     }
 
     @Test
     void whoAsksAfterItsStreamWasLostIsWaitedForAsWell() {
         begin();
-        watcher.end();
-        watchers.watch(HERE, List.of(FILE));
-        assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        mountSubscriber.end();
+        subscribers.subscribe(HERE, List.of(FILE));
+        assertFalse(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
     @Test
     void aNewLeaderHonoursTheLeasesOfTheOneBefore() {
         begin();
-        watchers.succeed();
+        subscribers.succeed();
         assertTrue(only().getEverything());
-        assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertFalse(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
-        assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
+        assertTrue(subscribers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
     private void beginReporting() {
-        watcher.reportsCachedInodes();
+        mountSubscriber.reportsCachedInodes();
         begin();
     }
 
     private boolean chmodWaits(long inode, long directory) {
-        return !watchers.permissionsChanged(inode, directory, THERE).isDone();
+        return !subscribers.permissionsChanged(inode, directory, THERE).isDone();
     }
 
     @Test
     void permissionsWaitOnlyForMountsThatHaveReceivedTheInode() {
         beginReporting();
-        watchers.watchNames(HERE, List.of(1L));
-        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        subscribers.subscribeToNames(HERE, List.of(1L));
+        assertTrue(subscribers.sending(HERE, List.of(FILE)).isDone());
         assertFalse(chmodWaits(FILE + 1, 1));
         assertEquals(List.of(), only().getPermissionsList());
-        assertTrue(watchers.permissionsChanged(FILE, 1, HERE).isDone());
+        assertTrue(subscribers.permissionsChanged(FILE, 1, HERE).isDone());
         change(List.of(FILE), List.of(), THERE);
         told.clear();
-        CompletableFuture<Void> changed = watchers.permissionsChanged(FILE, 1, THERE);
+        CompletableFuture<Void> changed = subscribers.permissionsChanged(FILE, 1, THERE);
         assertFalse(changed.isDone());
         assertEquals(List.of(FILE), only().getInodesList());
         assertEquals(List.of(FILE), only().getPermissionsList());
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertTrue(changed.isDone());
     }
 
@@ -438,21 +448,21 @@ final class InvalidationSubscribersTest {
     void anInodeThatWasReadBeforeAChangeIsSentAfterItsInvalidation() {
         beginReporting();
         assertFalse(chmodWaits(FILE, 1));
-        assertTrue(watchers.sending(HERE, List.of(FILE + 1)).isDone());
-        CompletableFuture<Void> reply = watchers.sending(HERE, List.of(FILE));
+        assertTrue(subscribers.sending(HERE, List.of(FILE + 1)).isDone());
+        CompletableFuture<Void> reply = subscribers.sending(HERE, List.of(FILE));
         assertFalse(reply.isDone());
-        watcher.acknowledged(only().getNumber());
+        mountSubscriber.acknowledged(only().getNumber());
         assertTrue(reply.isDone());
-        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        assertTrue(subscribers.sending(HERE, List.of(FILE)).isDone());
     }
 
     @Test
     void aGrantWaitsForMountsThatHaveReceivedOneOfItsInodes() {
         beginReporting();
-        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
-        assertTrue(watchers.directoryLeased(5, List.of(5L, 6L), THERE).isDone());
+        assertTrue(subscribers.sending(HERE, List.of(FILE)).isDone());
+        assertTrue(subscribers.directoryLeased(5, List.of(5L, 6L), THERE).isDone());
         told.clear();
-        assertFalse(watchers.directoryLeased(7, List.of(7L, FILE), THERE).isDone());
+        assertFalse(subscribers.directoryLeased(7, List.of(7L, FILE), THERE).isDone());
         assertEquals(List.of(FILE), only().getPermissionsList());
         assertEquals(List.of(), only().getDirectoriesList());
     }
@@ -460,23 +470,23 @@ final class InvalidationSubscribersTest {
     @Test
     void aReturnedLeaseSubscribesToItsInodesWhereverTheyMove() {
         beginReporting();
-        watchers.leasesReturned(HERE, List.of(1L));
+        subscribers.leasesReturned(HERE, List.of(1L));
         assertTrue(chmodWaits(1, 0));
         assertTrue(chmodWaits(FILE, 1));
         assertFalse(chmodWaits(FILE, 2));
-        CompletableFuture<Void> unused = watchers.namesChanged(List.of(FILE), List.of(entry("a")), List.of(), THERE);
+        CompletableFuture<Void> unused = subscribers.namesChanged(List.of(FILE), List.of(entry("a")), List.of(), THERE);
         assertTrue(chmodWaits(FILE, 2));
     }
 
     @Test
     void awaitedPermissionsAreNamedEvenWithEverything() {
         beginReporting();
-        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        assertTrue(subscribers.sending(HERE, List.of(FILE)).isDone());
         ready = false;
         assertTrue(chmodWaits(FILE, 1));
-        watcher.everythingChanged();
+        mountSubscriber.everythingChanged();
         ready = true;
-        watcher.flush();
+        mountSubscriber.flush();
         assertTrue(only().getEverything());
         assertEquals(List.of(FILE), only().getPermissionsList());
     }
@@ -484,12 +494,12 @@ final class InvalidationSubscribersTest {
     @Test
     void permissionsWaitForALostMountAndForThoseOfAnEarlierLeader() {
         beginReporting();
-        watcher.end();
-        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        mountSubscriber.end();
+        assertTrue(subscribers.sending(HERE, List.of(FILE)).isDone());
         assertTrue(chmodWaits(FILE, 1));
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertFalse(chmodWaits(FILE, 1));
-        watchers.succeed();
+        subscribers.succeed();
         assertTrue(chmodWaits(FILE, 1));
     }
 
@@ -497,14 +507,14 @@ final class InvalidationSubscribersTest {
     void aMountThatHasReceivedTooManyInodesDropsThemAndIsWaitedForMeanwhile() {
         beginReporting();
         for (long word = 1; word <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L; word++) {
-            assertTrue(watchers.sending(HERE, List.of(word * Long.SIZE)).isDone());
+            assertTrue(subscribers.sending(HERE, List.of(word * Long.SIZE)).isDone());
         }
         assertTrue(only().getEverything());
         assertTrue(chmodWaits(Long.SIZE, 1));
         nowNanos += CacheLeaseTimes.LEASE_AT_LEADER
                 .plus(CacheLeaseTimes.KERNEL_LEASE)
                 .toNanos();
-        watcher.answer(2);
+        mountSubscriber.answer(2);
         assertFalse(chmodWaits(Long.SIZE, 1));
     }
 
@@ -512,11 +522,11 @@ final class InvalidationSubscribersTest {
     void theFilesAskedForLongestAgoGiveWayAndAreToldAsChanged() {
         begin();
         for (long inode = 1; inode <= InvalidationSubscriber.SUBSCRIPTIONS_MAX; inode++) {
-            watchers.watch(HERE, List.of(inode));
+            subscribers.subscribe(HERE, List.of(inode));
         }
-        watchers.watch(HERE, List.of(1L));
+        subscribers.subscribe(HERE, List.of(1L));
         assertTrue(told.isEmpty());
-        watchers.watch(HERE, List.of(InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L));
+        subscribers.subscribe(HERE, List.of(InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L));
         assertEquals(
                 LongStream.range(2, 2 + InvalidationSubscriber.EVICTION_BATCH)
                         .boxed()

@@ -9,12 +9,12 @@ import java.util.OptionalLong;
 /** Bounds how often an upload or download begins again. Used by one thread. */
 final class Attempts {
     /** Attempts without a byte more that arrives, once the time to look for a gateway is over. */
-    private static final int FRUITLESS_MAX = 10;
+    private static final int STALLED_ATTEMPTS_MAX = 10;
     /** Refusals by full gateways in a row; they say when to come back, usually after a second. */
     private static final int REFUSALS_MAX = 600;
 
     private final Gateways gateways;
-    private int fruitless;
+    private int stalledAttempts;
     private int refusals;
     private long progressNanos;
 
@@ -25,7 +25,7 @@ final class Attempts {
 
     /** Something was copied. */
     void progressed() {
-        fruitless = 0;
+        stalledAttempts = 0;
         refusals = 0;
         progressNanos = gateways.nanoTime();
     }
@@ -42,12 +42,12 @@ final class Attempts {
         } else if (++refusals > REFUSALS_MAX) {
             throw failure;
         }
-        gateways.turnFrom(gateway, retryMillis.orElse(Gateways.PAUSE_MILLIS));
+        gateways.failOverFrom(gateway, retryMillis.orElse(Gateways.PAUSE_MILLIS));
     }
 
     /** The same for an attempt at the same gateway, at once. */
     void repeated(StatusRuntimeException failure) {
-        if (++fruitless > FRUITLESS_MAX
+        if (++stalledAttempts > STALLED_ATTEMPTS_MAX
                 && gateways.nanoTime() - progressNanos > gateways.timeout().toNanos()) {
             throw failure;
         }

@@ -113,7 +113,7 @@ final class Gateways implements AutoCloseable {
                 if (!repeatable.test(e) || nanoTime.getAsLong() - end > 0) {
                     throw e;
                 }
-                turnFrom(address, Overload.retryMillis(e).orElse(PAUSE_MILLIS));
+                failOverFrom(address, Overload.retryMillis(e).orElse(PAUSE_MILLIS));
             }
         }
     }
@@ -128,7 +128,7 @@ final class Gateways implements AutoCloseable {
     }
 
     /** The next call goes to another gateway; pauses for so long after the last one. */
-    void turnFrom(String failed, long pauseMillis) {
+    void failOverFrom(String failed, long pauseMillis) {
         boolean all;
         synchronized (this) {
             if (!addresses.get(current).equals(failed)) {

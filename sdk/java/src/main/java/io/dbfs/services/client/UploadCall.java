@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One call that uploads: from when its turn has come, at the pace at which the gateway takes messages. */
 final class UploadCall implements ClientResponseObserver<UploadMessage, FileInfo> {
-    private static final long PATIENCE_MILLIS = 1000;
+    private static final long WAIT_MILLIS = 1000;
 
     private final Runnable blocked;
     private @Nullable ClientCallStreamObserver<UploadMessage> requests;
@@ -144,7 +144,7 @@ final class UploadCall implements ClientResponseObserver<UploadMessage, FileInfo
     private synchronized boolean waited(BooleanSupplier condition) {
         try {
             if (!condition.getAsBoolean()) {
-                wait(PATIENCE_MILLIS);
+                wait(WAIT_MILLIS);
             }
             return condition.getAsBoolean();
         } catch (InterruptedException e) {

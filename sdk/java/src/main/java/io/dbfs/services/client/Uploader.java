@@ -37,7 +37,7 @@ final class Uploader {
 
     /** @param at the gateway that has begun the transfer; empty if it is to be resumed */
     Uploader(Gateways gateways, UploadSource source, Transfer transfer, String at, TransferProgress progress) {
-        this(gateways, source, transfer, at, progress, false);
+        this(gateways, source, transfer, at, progress, /* partial= */ false);
     }
 
     /** @param partial whether more follows in other calls */
