@@ -60,17 +60,17 @@ public record AttributeChange(
         private static final long NANOS_IN_SECOND = 1_000_000_000;
         /** The last whole second that nanoseconds in 64 bits reach: 2262-04-11T23:47:16Z. */
         private static final long LAST_SECOND = Long.MAX_VALUE / NANOS_IN_SECOND;
-        /** The first one: 1677-09-21T00:12:44Z. */
+        /** The first such second: 1677-09-21T00:12:44Z. */
         private static final long FIRST_SECOND = -LAST_SECOND;
 
-        /** To this time, in nanoseconds since the epoch. */
+        /** Returns a change to this time, in nanoseconds since the epoch. */
         public static TimeChange to(long nanos) {
             return new TimeChange(Kind.SET, nanos);
         }
 
         /**
-         * To this time since the epoch, {@code nanos} from 0 to 999,999,999. What is out of range is clamped to the first or
-         * last whole second that can be stored, as Linux does for its own filesystems.
+         * Returns a change to this time since the epoch, {@code nanos} from 0 to 999,999,999. A time that is out of
+         * range is clamped to the first or last whole second that can be stored, as Linux does for its own filesystems.
          */
         public static TimeChange to(long seconds, long nanos) {
             long clamped = Math.max(FIRST_SECOND, Math.min(LAST_SECOND, seconds));
@@ -78,7 +78,6 @@ public record AttributeChange(
             return to(clamped * NANOS_IN_SECOND + (inside ? nanos : 0));
         }
 
-        /** Which of the three. */
         public enum Kind {
             KEEP,
             NOW,

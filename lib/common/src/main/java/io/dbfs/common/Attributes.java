@@ -23,7 +23,7 @@ public record Attributes(
         long mtimeNanos,
         long ctimeNanos,
         long birthNanos) {
-    /** The same with another atime. */
+    /** Returns a copy with another atime. */
     public Attributes withAtimeNanos(long newAtimeNanos) {
         return new Attributes(
                 inode,

@@ -23,7 +23,7 @@ public record Caller(int uid, int gid, int pid, int umask, Intent intent) {
         this(uid, gid, pid, umask, Intent.NONE);
     }
 
-    /** The same with a umask. */
+    /** Returns a copy with a umask. */
     public Caller withUmask(int newUmask) {
         return new Caller(uid, gid, pid, newUmask, intent);
     }

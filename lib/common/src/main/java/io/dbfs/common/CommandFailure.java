@@ -26,7 +26,7 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(ExitCode.UNAVAILABLE, message);
     }
 
-    /** Another process has already reported the error; this one ends with its status. */
+    /** Another process has already reported the error; this one exits with its status. */
     public static CommandFailure of(int exitCode, String message) {
         return new CommandFailure(exitCode, message);
     }

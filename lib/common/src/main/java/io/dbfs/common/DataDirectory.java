@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /**
- * Exclusive ownership of a data directory: only one process may open it, and only in the role and group that it was created for.
- * The lock is released when the process ends, however it ends.
+ * Exclusive ownership of a data directory: only one process may open it, and only in the role and group that it was
+ * created for. The lock is released when the process exits or is killed.
  */
 public final class DataDirectory implements AutoCloseable {
     /** The newest format version that can be read. 3, 4 and 5: the group's feature level is 1, 2 and 3. */
@@ -96,7 +96,6 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The directory. */
     public Path path() {
         return path;
     }

@@ -95,7 +95,7 @@ public final class DurableFiles {
         finish(unfinished, file);
     }
 
-    /** As {@link #write}, with mode 0600: for keys, which nobody else may read at any time. */
+    /** As {@link #write}, with mode 0600: for keys, which no other user may read at any time. */
     public static void writeSecret(Path file, String text) throws IOException {
         Path unfinished = unfinished(file);
         Files.deleteIfExists(unfinished);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Directories with all that is in them. */
+/** Operations on local directory trees. */
 public final class FileTrees {
     private FileTrees() {}
 

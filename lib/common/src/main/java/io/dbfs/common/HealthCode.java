@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the health checks can find. The names are an interface for programs: they may be added, but not changed. */
+/**
+ * The kinds of findings that the health checks report. The names are an interface for programs: they may be added, but
+ * not changed.
+ */
 public enum HealthCode {
     CHUNKS_LOST(
             Severity.SEVERITY_ERROR,
@@ -315,17 +318,19 @@ public enum HealthCode {
         return severity;
     }
 
-    /** For how long it has to be true before it is reported, so that an election or a restart is not. */
+    /**
+     * Returns how long the condition must hold before it is reported, so that elections and restarts cause no findings.
+     */
     public Duration gracePeriod() {
         return gracePeriod;
     }
 
-    /** What is wrong, in one line. */
+    /** Describes the problem in one line. */
     public String meaning() {
         return meaning;
     }
 
-    /** What to do, in one line. */
+    /** Describes the remedy in one line. */
     public String remedy() {
         return remedy;
     }

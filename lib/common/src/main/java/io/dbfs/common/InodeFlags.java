@@ -37,14 +37,14 @@ public record InodeFlags(int bits) {
         return (bits & flags.bits) == flags.bits;
     }
 
-    /** EPERM for an immutable inode. */
+    /** Fails with EPERM for an immutable inode. */
     public void requireMutable() {
         if (has(IMMUTABLE)) {
             throw new FsException(Errno.EPERM, "the inode is immutable");
         }
     }
 
-    /** EPERM for an immutable or append-only inode. */
+    /** Fails with EPERM for an immutable or append-only inode. */
     public void requireNone() {
         requireMutable();
         if (has(APPEND_ONLY)) {
@@ -52,7 +52,7 @@ public record InodeFlags(int bits) {
         }
     }
 
-    /** EPERM if bytes from {@code offset} on may not be written to a file of this size. */
+    /** Fails with EPERM if bytes from {@code offset} on may not be written to a file of this size. */
     public void requireWrite(long offset, long sizeBytes) {
         if (offset < sizeBytes) {
             requireNone();

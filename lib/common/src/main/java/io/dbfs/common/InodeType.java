@@ -1,6 +1,6 @@
 package io.dbfs.common;
 
-/** What an inode is, with its {@code S_IFMT} bits ({@code stat.h}). */
+/** The type of an inode, with its {@code S_IFMT} bits ({@code stat.h}). */
 public enum InodeType {
     REGULAR(0100000),
     DIRECTORY(0040000),

@@ -1,7 +1,7 @@
 package io.dbfs.common;
 
 /**
- * Who has a file lock.
+ * The holder of a file lock.
  *
  * @param session of its mount
  * @param pid of the process on the mount's host

@@ -1,8 +1,8 @@
 package io.dbfs.common;
 
 /**
- * Versions of files that a mirror has copied. A copy's version is that of its source and a step: once the mirror serves, its versions are higher
- * than all that mounts have seen, also where the last changes were not copied.
+ * Computes the versions of mirrored files. A copy has its source's version plus a fixed step. After a failover, the
+ * mirror's versions therefore exceed all that mounts have seen, even if the last changes were not copied.
  */
 public final class MirrorVersions {
     public static final long STEP = 1L << 40;

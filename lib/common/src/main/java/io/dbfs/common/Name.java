@@ -80,7 +80,7 @@ public final class Name implements Comparable<Name> {
         return Arrays.hashCode(bytes);
     }
 
-    /** For messages: UTF-8, with what is not UTF-8 replaced. */
+    /** Decodes the name as UTF-8 for messages, replacing invalid bytes. */
     @Override
     public String toString() {
         return new String(bytes, StandardCharsets.UTF_8);

@@ -74,7 +74,7 @@ public final class Refusals {
     }
 
     /**
-     * Returns if the request succeeded.
+     * Fails unless the request succeeded.
      *
      * @throws FsException with the errno of the reply; EIO for an unknown number
      * @throws NotLeaderRefusal if another process is the leader

@@ -16,7 +16,7 @@ public final class SharedDirectory {
         if (parent != null && Files.notExists(path)) {
             create(parent);
             Files.createDirectories(path);
-            // Not with the creation, where the umask would count.
+            // The mode is set after the creation, so that the umask does not apply.
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
             DurableFiles.syncWithAncestors(path);
         }

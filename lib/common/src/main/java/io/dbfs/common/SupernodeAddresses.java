@@ -8,29 +8,28 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Where a process finds the supernode: "host:port" of each of its processes. Their replies name those that there are now; the
- * configured ones stay as a last resort. Thread-safe.
+ * Tracks the "host:port" addresses of the supernode processes. Replies report the current members, and the configured
+ * addresses remain as a fallback. Thread-safe.
  */
 public final class SupernodeAddresses implements Supplier<List<String>> {
     private final List<String> configured;
     private volatile List<String> all;
     private final List<Consumer<List<String>>> listeners = new ArrayList<>();
-    /** Those that there are now; empty until the supernode has named them. */
+    /** The current members. The list is empty until the supernode has reported them. */
     private List<String> current = List.of();
 
-    /** Begins with the configured ones. */
     public SupernodeAddresses(List<String> configured) {
         this.configured = List.copyOf(configured);
         this.all = this.configured;
     }
 
-    /** All known ones: those there are now come first. */
+    /** Returns all known addresses, the current members first. */
     @Override
     public List<String> get() {
         return all;
     }
 
-    /** Takes over those that there are now. An empty list, as an earlier release sends it, changes nothing. */
+    /** Replaces the current members. An empty list, which earlier releases send, is ignored. */
     public synchronized void learn(List<String> now) {
         if (now.isEmpty()) {
             return;
@@ -44,7 +43,7 @@ public final class SupernodeAddresses implements Supplier<List<String>> {
         }
     }
 
-    /** Calls the listener with those that there are now: at once if they are known, and whenever they change. */
+    /** Calls the listener with the current members: at once if they are known, and whenever they change. */
     public synchronized void listen(Consumer<List<String>> listener) {
         listeners.add(listener);
         if (!current.isEmpty()) {

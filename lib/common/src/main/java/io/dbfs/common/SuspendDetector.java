@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Notices that this host was suspended. The monotonic clock stops meanwhile, so a lease that is measured with it would outlast
- * its end at the other hosts. The wall clock goes on and is then further ahead. Setting it forward looks the same, which costs
- * a lease holder one renewal. Thread-safe.
+ * Notices that this host was suspended. The monotonic clock stops meanwhile, so a lease that is measured with it would
+ * outlast its expiry at the other hosts. The wall clock keeps running and is then further ahead. Setting it forward
+ * looks the same, which costs a lease holder one renewal. Thread-safe.
  */
 public final class SuspendDetector {
     /** Below the margin between the end of any lease at its holder and at its grantor. */

@@ -12,7 +12,7 @@ public final class Version {
 
     private Version() {}
 
-    /** Such as {@code 0.2.0}. */
+    /** Returns a version such as {@code 0.2.0}. */
     public static String current() {
         return CURRENT;
     }

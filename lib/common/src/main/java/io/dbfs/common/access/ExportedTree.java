@@ -4,13 +4,13 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 
 /**
- * The part of the tree that a mount gets, and how.
+ * The subtree that a mount may access, and its access rules.
  *
  * @param root the directory that is the mount's root
- * @param squash whose rights are those of the anonymous user, who is not root
+ * @param squash the users who are mapped to the anonymous user, who is not root
  */
 public record ExportedTree(InodeId root, boolean readOnly, Squash squash, int anonymousUid, int anonymousGid) {
-    /** Everything, by everybody's own rights. */
+    /** The whole tree, writable and without squashing. */
     public static final ExportedTree WHOLE = new ExportedTree(InodeId.ROOT, /* readOnly= */ false, Squash.NONE, 0, 0);
 
     /** Which users are squashed. */

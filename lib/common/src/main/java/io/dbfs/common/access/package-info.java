@@ -1,6 +1,6 @@
 /**
- * The permission rules of Linux, for every access that no kernel checks. {@link io.dbfs.common.access.AccessRules},
- * {@link io.dbfs.common.access.SetIdRules} and {@link io.dbfs.common.access.XattrRules} are pure functions of a user and of inodes.
+ * Implements the permission rules of Linux for accesses that no kernel checks. Start with {@link AccessRules}. Like
+ * {@link SetIdRules} and {@link XattrRules}, it consists of pure functions of a user and of inodes.
  */
 @NullMarked
 package io.dbfs.common.access;

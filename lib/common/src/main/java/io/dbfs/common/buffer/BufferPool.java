@@ -233,7 +233,7 @@ public final class BufferPool {
 
     @GuardedBy("lock")
     private Slab allocate(int bytes) {
-        // Idle buffers of other sizes give way, so that all sizes together stay within the limit.
+        // Idle buffers of other sizes are freed, so that all sizes together stay within the limit.
         free(limitBytes - bytes, 0);
         long count = Math.min(buffersAtOnce, (limitBytes - allocatedBytes) / bytes);
         Slab slab = new Slab(allocator.allocate(bytes, (int) Math.max(1, count)));

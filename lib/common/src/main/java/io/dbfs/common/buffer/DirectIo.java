@@ -66,7 +66,10 @@ public final class DirectIo {
         }
     }
 
-    /** By name: compilers newer than Java 17 warn about this class, and the warning cannot be suppressed. */
+    /**
+     * Uses reflection, because compilers newer than Java 17 warn about this class, and the warning cannot be
+     * suppressed.
+     */
     private static Optional<OpenOption> directOption() {
         try {
             Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");

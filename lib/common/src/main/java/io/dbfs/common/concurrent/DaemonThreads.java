@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates threads that do not keep the process running. What ends one unexpectedly is logged with its name. */
+/** Creates threads that do not keep the process running. An uncaught exception is logged with the thread's name. */
 public final class DaemonThreads {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
     private static final long FINISH_SECONDS = 5;

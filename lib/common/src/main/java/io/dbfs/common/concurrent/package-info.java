@@ -1,4 +1,7 @@
-/** Threads and reference counts. */
+/**
+ * Provides threads, deadlines, reference counts and per-user concurrency limits. Start with {@link DaemonThreads} and
+ * {@link CallDeadline}.
+ */
 @NullMarked
 package io.dbfs.common.concurrent;
 

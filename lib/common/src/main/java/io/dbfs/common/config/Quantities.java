@@ -107,7 +107,7 @@ public final class Quantities {
         return largestWhole(millis, time.toMillis());
     }
 
-    /** A time for people, rounded down: "95 s", "12 min", "30 h" or "5 d". */
+    /** Formats a duration for display, rounded down: "95 s", "12 min", "30 h" or "5 d". */
     public static String describeTime(Duration time) {
         if (time.toMinutes() < 2) {
             return time.toSeconds() + " s";

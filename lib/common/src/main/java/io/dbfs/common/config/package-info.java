@@ -1,6 +1,6 @@
 /**
- * Typed configuration. A role lists its keys once, as {@link io.dbfs.common.config.Setting}s in a {@link
- * io.dbfs.common.config.Schema}; reading, checking, and the table in docs/configuration.md all come from that list.
+ * Reads and validates configuration. Start with {@link Schema}, in which a role declares each key once as a
+ * {@link Setting}. Parsing, validation and the tables in docs/configuration.md all derive from that list.
  */
 @NullMarked
 package io.dbfs.common.config;

@@ -32,7 +32,7 @@ public interface FileSystem extends AutoCloseable {
         return InodeId.ROOT;
     }
 
-    /** Whether the filesystem checks permissions itself: it knows users by other ids than the kernel. */
+    /** Whether the filesystem checks permissions itself, because its user IDs differ from the kernel's. */
     default boolean checksPermissions() {
         return false;
     }
@@ -119,9 +119,10 @@ public interface FileSystem extends AutoCloseable {
     int read(InodeId inode, HandleId handle, long offset, ByteBuffer target);
 
     /**
-     * The version of an open file's contents, as {@link #open} or a later request has found it. It changes with the contents, and what is
-     * read between two calls that return the same version is of that one. It is a {@linkplain io.dbfs.common.ContentsStamps stamp}, so it
-     * survives a failover, and can only be compared for equality.
+     * The version of an open file's contents, as {@link #open} or a later request has found it. It changes with the
+     * contents, and data that is read between two calls that return the same version belongs to that version. It is a
+     * {@linkplain io.dbfs.common.ContentsStamps stamp}, so it survives a failover, and can only be compared for
+     * equality.
      */
     default long contentsVersion(HandleId handle) {
         throw new FsException(Errno.ENOSYS);
@@ -261,8 +262,8 @@ public interface FileSystem extends AutoCloseable {
     }
 
     /**
-     * ENODATA if there is no such attribute. The kernel requests "security.capability" before the first write to an inode: where
-     * the answer is known, as for a new inode, it should cost no request.
+     * ENODATA if there is no such attribute. The kernel requests "security.capability" before the first write to an
+     * inode: if the answer is known, as for a new inode, it should cost no request.
      */
     byte[] getXattr(Caller caller, InodeId inode, byte[] name);
 
@@ -395,7 +396,7 @@ public interface FileSystem extends AutoCloseable {
      * @param inodes those in use
      */
     record Statistics(long totalBytes, long unusedBytes, long freeBytes, long inodes, long freeInodes) {
-        /** Shown where only the disks limit the number of inodes. */
+        /** Shown if only the disks limit the number of inodes. */
         private static final long PLENTY = 1L << 32;
 
         /** Statistics without a limit on inodes. */

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What object storage needs of a {@link FileSystem} beyond POSIX: sorted listings, conditional changes, and fewer round trips.
- * Permissions are not checked. Thread-safe; methods block within the operation timeout.
+ * The operations that object storage needs from a {@link FileSystem} beyond POSIX: sorted listings, conditional
+ * changes, and fewer round trips. Permissions are not checked. Thread-safe; methods block within the operation timeout.
  */
 public interface ObjectAccess {
     /** The extended attribute in which S3 endpoints describe a file or directory. */

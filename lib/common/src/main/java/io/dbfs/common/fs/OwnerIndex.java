@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds what a user owns without a walk. Thread-safe. Methods block within the operation timeout, check no permissions, and fail with
- * EBUSY while the names of an earlier release are still being indexed.
+ * Finds a user's files without a directory traversal. Thread-safe. Methods block within the operation timeout, check no
+ * permissions, and fail with EBUSY while the names of an earlier release are still being indexed.
  */
 public interface OwnerIndex {
     /**
-     * Up to 1,000 names of what a user owns. A name that exists throughout a listing is returned exactly once.
+     * Returns up to 1,000 names of a user's files. A name that exists throughout a listing is returned exactly once.
      *
      * @param after the previous page's {@link Page#next}; empty for the first page
      */
     Page list(int uid, Optional<Position> after);
 
-    /** Where up to 1,000 files or directories are that exist, with directories above them. Some of those above may be missing. */
+    /** Locates up to 1,000 existing files or directories and their ancestors. Some ancestors may be omitted. */
     List<Place> places(Set<InodeId> inodes);
 
     /**
@@ -40,7 +40,7 @@ public interface OwnerIndex {
     record Position(long inode, long directory, long cookie, long lastInode) {}
 
     /**
-     * Where a file or directory is: one of its names.
+     * The location of a file or directory, given by one of its names.
      *
      * @param parent the directory that has its name
      * @param name empty for the root

@@ -5,7 +5,7 @@ package io.dbfs.common.fs;
  * run long after the reply on a busy host. Thread-safe; does not block.
  */
 public interface ReplyReceipt {
-    /** For a call that does not come from the kernel. */
+    /** The receipt of a call that does not come from the kernel. */
     ReplyReceipt NONE = new ReplyReceipt() {
         @Override
         public int thread() {

@@ -5,7 +5,7 @@ package io.dbfs.common.fs;
  * registered after a later one. Thread-safe; both methods block for a bounded time, usually some microseconds.
  */
 public interface RequestOrder {
-    /** For a mount that does not register requests. */
+    /** The instance for a mount that does not register requests. */
     RequestOrder NONE = new RequestOrder() {
         @Override
         public void awaitEarlier() {

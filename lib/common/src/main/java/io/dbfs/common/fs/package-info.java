@@ -1,4 +1,7 @@
-/** The filesystem port: based on inodes and handles, with names as bytes. Kernel adapters call it, the client implements it. */
+/**
+ * Defines the filesystem interface, which works on inodes, handles and names as bytes. Kernel adapters call it, and the
+ * client implements it. Start with {@link FileSystem}.
+ */
 @NullMarked
 package io.dbfs.common.fs;
 

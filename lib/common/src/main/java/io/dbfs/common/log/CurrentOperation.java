@@ -3,8 +3,8 @@ package io.dbfs.common.log;
 import java.util.function.LongPredicate;
 
 /**
- * The operation of a program that this thread works for. Its id goes with requests to other processes, so that the log lines of all of them
- * can be put together. Costs a few nanoseconds.
+ * Tracks the client operation that this thread is executing. Its ID is sent with requests, so that log lines can be
+ * correlated across processes. This costs a few nanoseconds.
  */
 public final class CurrentOperation {
     /** The id of work that belongs to no operation. */
@@ -17,7 +17,7 @@ public final class CurrentOperation {
 
     private CurrentOperation() {}
 
-    /** This thread works for an operation from now on, or for {@link #NONE}. Returns what it worked for before. */
+    /** Sets this thread's operation, which may be {@link #NONE}, and returns the previous one. */
     public static long set(long id) {
         CurrentOperation current = OF_THREAD.get();
         long before = current.id;
@@ -41,7 +41,7 @@ public final class CurrentOperation {
         return current.abandoned.test(current.id);
     }
 
-    /** As log lines show it: 16 hexadecimal digits; empty for {@link #NONE}. */
+    /** Formats the current ID for logs as 16 hexadecimal digits; empty for {@link #NONE}. */
     public static String text() {
         long id = id();
         return id == NONE ? "" : text(id);
@@ -52,7 +52,7 @@ public final class CurrentOperation {
         return String.format("%016x", id);
     }
 
-    /** A task that another thread is to run for the same operation. */
+    /** Wraps a task so that another thread runs it as part of the current operation. */
     public static Runnable carry(Runnable task) {
         long id = id();
         return id == NONE ? task : () -> run(id, task);

@@ -5,14 +5,14 @@ import io.dbfs.common.config.SettingType;
 
 /** How log lines are written. */
 public enum LogFormat {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** For programs: a JSON object on each line. */
+    /** One JSON object per line. */
     JSON;
 
     private static final String JSON_TEXT = "json";
 
-    /** The setting of all roles. */
+    /** The setting, which all roles share. */
     public static final Setting<String> SETTING = Setting.of(
             "log_format",
             SettingType.oneOf("text", JSON_TEXT),

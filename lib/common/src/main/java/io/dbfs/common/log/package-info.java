@@ -1,4 +1,7 @@
-/** What log lines have in common in all processes: their format, and the operation that they belong to. */
+/**
+ * Defines the log formats and the operation ID that correlates log lines across processes. Start with
+ * {@link CurrentOperation}.
+ */
 @NullMarked
 package io.dbfs.common.log;
 

@@ -3,7 +3,7 @@ package io.dbfs.common.metrics;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** How often a cache is asked, and how often in vain. Thread-safe. */
+/** Counts the lookups and misses of a cache. Thread-safe. */
 public final class CacheCounts {
     private final LongAdder lookups = new LongAdder();
     private final LongAdder misses = new LongAdder();
@@ -17,7 +17,7 @@ public final class CacheCounts {
         return result;
     }
 
-    /** Counts a lookup; {@link #miss} follows if it is in vain. */
+    /** Counts a lookup. The caller also calls {@link #miss} if it finds nothing. */
     public void lookup() {
         lookups.increment();
     }

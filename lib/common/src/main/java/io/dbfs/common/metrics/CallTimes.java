@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** How long calls took and why they failed, by what was called. There are few names. Thread-safe. */
+/** Records the latency and failures of calls by name. The set of names must be small. Thread-safe. */
 public final class CallTimes {
     private final ConcurrentMap<String, Call> calls = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
@@ -24,7 +24,7 @@ public final class CallTimes {
         private Call() {}
 
         /**
-         * A call has ended.
+         * Records a completed call.
          *
          * @param beganNanos from {@link #now}
          * @param failure as for {@link #took}
@@ -34,7 +34,7 @@ public final class CallTimes {
         }
 
         /**
-         * A call has taken this long.
+         * Records the duration of a call.
          *
          * @param failure a constant that names its kind, such as {@code EIO}; null after a success
          */
@@ -72,7 +72,7 @@ public final class CallTimes {
                 prefix + "_seconds",
                 "Duration of " + what + ".",
                 values -> calls.forEach((name, call) -> {
-                    // What has never been called would be most of the answer.
+                    // Calls that were never made are omitted, because they would dominate the output.
                     if (call.times.count() > 0) {
                         values.add(call.times, label, name);
                     }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * lock, and threads do not contend for it. Thread-safe.
  */
 public final class LatencyHistogram {
-    /** With an upper bound; one more has the rest. */
+    /** The number of buckets with an upper bound. One more bucket counts longer durations. */
     public static final int BUCKETS = 22;
 
     private static final long FIRST_BOUND_NANOS = 8_000;
@@ -29,7 +29,7 @@ public final class LatencyHistogram {
         }
     }
 
-    /** The time when something begins that is to be recorded. */
+    /** Returns the start time to pass to {@link #end}. */
     public long begin() {
         return nanoTime.getAsLong();
     }
@@ -52,12 +52,12 @@ public final class LatencyHistogram {
         return FIRST_BOUND_NANOS << bucket;
     }
 
-    /** Durations in one bucket, not in those below. */
+    /** Returns the count of one bucket, which is not cumulative. */
     public long count(int bucket) {
         return buckets[bucket].sum();
     }
 
-    /** All durations recorded. */
+    /** Returns the number of recorded durations. */
     public long count() {
         long count = 0;
         for (LongAdder bucket : buckets) {
@@ -66,7 +66,7 @@ public final class LatencyHistogram {
         return count;
     }
 
-    /** Their sum. */
+    /** Returns the sum of the recorded durations. */
     public long totalNanos() {
         return totalNanos.sum();
     }

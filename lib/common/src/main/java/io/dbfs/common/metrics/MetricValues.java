@@ -31,7 +31,7 @@ public final class MetricValues {
         all.add(new Value(joined(labels), value, null));
     }
 
-    /** The same for a whole number, which is exact up to 2^53. */
+    /** Adds an integer value, which is exact up to 2^53. */
     public void add(long value, String... labels) {
         add((double) value, labels);
     }

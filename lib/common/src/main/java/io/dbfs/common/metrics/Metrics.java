@@ -10,17 +10,17 @@ import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 
 /**
- * The metrics of a process. Each is read by a callback when they are fetched, so that what is counted already is not counted twice, and
- * a metric costs nothing meanwhile. Callbacks must return quickly and may be called by any thread; what one throws is logged, and its
- * metric left out.
+ * The metrics of a process. Each is read by a callback when they are fetched, so that existing counters are reused, and
+ * a metric costs nothing meanwhile. Callbacks must return quickly and may be called by any thread; if one throws, the
+ * exception is logged and its metric is omitted.
  *
- * <p>Names begin with {@code dbfs_} and end in a base unit such as {@code _seconds} or {@code _bytes}; those of counters end in
- * {@code _total}. Labels have few values: never a file, an inode or a user. Thread-safe.
+ * <p>Names begin with {@code dbfs_} and end in a base unit such as {@code _seconds} or {@code _bytes}; those of
+ * counters end in {@code _total}. Labels have few values: never a file, an inode or a user. Thread-safe.
  */
 public final class Metrics {
     private static final Pattern NAME = Pattern.compile("dbfs(_[a-z0-9]+)+");
 
-    /** What a metric's values mean, by which Prometheus interprets them. */
+    /** The Prometheus type of a metric. */
     public enum Type {
         /** Only increases while the process runs. */
         COUNTER,
@@ -34,7 +34,7 @@ public final class Metrics {
         void read(MetricValues values);
     }
 
-    /** What one caller has registered under a metric's name, and the labels that it has in common. */
+    /** One registration of a metric, with the labels that all its values share. */
     record Source(List<String> labels, Reader reader) {}
 
     /** All that is registered under a name. */
@@ -61,7 +61,10 @@ public final class Metrics {
         this.labels = labels;
     }
 
-    /** Adds to the same metrics, with a label on all that is registered through the result: several servers of a process differ by it. */
+    /**
+     * Returns a view that adds a label to every metric registered through it, to distinguish the servers of one
+     * process.
+     */
     public Metrics with(String label, String value) {
         List<String> more = new ArrayList<>(labels);
         more.add(label);
@@ -120,7 +123,7 @@ public final class Metrics {
         family.sources().add(new Source(labels, reader));
     }
 
-    /** By name. */
+    /** Returns the metrics, sorted by name. */
     public Collection<Family> families() {
         return families.values();
     }

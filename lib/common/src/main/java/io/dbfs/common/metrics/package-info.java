@@ -1,4 +1,6 @@
-/** Counters and histograms, independent of the format in which they are exported. */
+/**
+ * Provides counters, gauges and histograms that are independent of their export format. Start with {@link Metrics}.
+ */
 @NullMarked
 package io.dbfs.common.metrics;
 

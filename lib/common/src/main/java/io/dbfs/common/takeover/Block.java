@@ -6,9 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A place for one record in shared memory: a header, and room for a payload. A block keeps its capacity for ever, so the blocks can be
- * found by walking from the first one. Its record exists if and only if the kind is set, which is the last store of its creation and the
- * first of its deletion. A process that is killed therefore never leaves a partial record.
+ * A place for one record in shared memory: a header, and room for a payload. A block keeps its capacity forever, so the
+ * blocks can be found by walking from the first one. Its record exists if and only if the kind is set, which is the
+ * last store of its creation and the first of its deletion. A process that is killed therefore never leaves a partial
+ * record.
  */
 final class Block {
     static final int HEADER_BYTES = 64;

@@ -21,7 +21,10 @@ final class Blocks {
     /** Holds the end of the last block. */
     private final ByteBuffer top;
 
-    /** By the logarithm of the capacity. The most recently used block comes first, because it may still be in the CPU's cache. */
+    /**
+     * Indexed by the logarithm of the capacity. The most recently used block comes first, because it may still be in
+     * the CPU's cache.
+     */
     @GuardedBy("this")
     private final List<FreeList> free =
             Stream.generate(FreeList::new).limit(Integer.SIZE).toList();

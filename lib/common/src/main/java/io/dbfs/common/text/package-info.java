@@ -1,4 +1,7 @@
-/** File names as text. */
+/**
+ * Converts file names and other user input between bytes and text, and quotes them for safe output. Start with
+ * {@link ByteText}.
+ */
 @NullMarked
 package io.dbfs.common.text;
 
