@@ -64,17 +64,20 @@ public final class Channels implements AutoCloseable {
         this.interceptors.addAll(List.of(interceptors));
     }
 
-    /** For asynchronous calls: callbacks run on network threads and must not block. {@code address} is host:port. */
+    /**
+     * Returns a channel for asynchronous calls. Callbacks run on network threads and must not block. {@code address} is
+     * host:port.
+     */
     public Channel control(String address) {
         return intercepted(ClientInterceptors.intercept(connected(address), OPERATION, system));
     }
 
-    /** For blocking calls. {@code address} is host:port. */
+    /** Returns a channel for blocking calls. {@code address} is host:port. */
     public Channel calls(String address) {
         return intercepted(new WireChannel(wire, address, ClientInterceptors.intercept(connected(address), system)));
     }
 
-    /** Registers what this process calls others for. */
+    /** Registers the metrics of outgoing calls. */
     public void describe(Metrics metrics) {
         calls.describe(metrics, "dbfs_rpc_client", "calls to other processes", "method");
         metrics.counter(
@@ -83,12 +86,12 @@ public final class Channels implements AutoCloseable {
                 "dbfs_chunk_exchanges_total", "Chunk reads and writes sent to other processes.", wire::chunkExchanges);
     }
 
-    /** For chunk data. */
+    /** Returns the connection pool for chunk data. */
     public WirePool wire() {
         return wire;
     }
 
-    /** With the certificate that peers see. */
+    /** Returns the transport security, which holds the certificate that peers see. */
     public TransportSecurity security() {
         return security;
     }

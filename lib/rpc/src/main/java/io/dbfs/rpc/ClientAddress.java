@@ -5,7 +5,7 @@ import io.grpc.Grpc;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/** Where a call comes from. */
+/** Finds the remote address of a call. */
 public final class ClientAddress {
     private ClientAddress() {}
 

@@ -4,8 +4,8 @@ import io.dbfs.rpc.wire.TlsRecord;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 
 /**
- * Parses a client's data just enough to detect that something is incomplete: an HTTP/2 frame or, where the connection is encrypted,
- * a TLS record. Used by one thread.
+ * Parses a client's data just enough to detect that something is incomplete: an HTTP/2 frame or, if the connection is
+ * encrypted, a TLS record. Used by one thread.
  */
 final class ClientFrames {
     /** The HTTP/2 client's connection preface, which is not a frame, and the start of the settings frame that must follow. */

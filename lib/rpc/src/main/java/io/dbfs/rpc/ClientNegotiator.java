@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Encrypts the connections of a gRPC channel. As long as plain ones are allowed, a server without a certificate gets one. Each
- * connection finds out anew, since the server may have been restarted with a certificate. Thread-safe.
+ * Negotiates TLS for a gRPC channel. While plain connections are allowed, it uses them for servers without a
+ * certificate. Each connection checks again, because the server may have restarted with a certificate. Thread-safe.
  */
 public final class ClientNegotiator implements ProtocolNegotiator {
-    /** In this time the first byte of a server arrives that speaks first. */
+    /** How long to wait for the first byte of a server without TLS, which sends first. */
     private static final long FIRST_BYTE_WAIT_MILLIS = 200;
 
     private final ProtocolNegotiator plain = InternalProtocolNegotiators.plaintext();
@@ -34,12 +34,12 @@ public final class ClientNegotiator implements ProtocolNegotiator {
         this.security = security;
     }
 
-    /** For one connection: the context may be another for the next. */
+    /** Returns a negotiator for one connection, because the TLS context may change before the next. */
     private ProtocolNegotiator tls() {
         return InternalProtocolNegotiators.tls(security.client().orElseThrow(), null, null);
     }
 
-    /** Has a channel encrypt, if its security does. */
+    /** Enables TLS on a channel if it is configured. */
     public static NettyChannelBuilder protect(NettyChannelBuilder channel, TransportSecurity security) {
         Optional<LocalPeers> local = security.localPeers();
         if (local.isPresent()) {

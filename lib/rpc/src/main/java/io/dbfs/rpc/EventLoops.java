@@ -12,11 +12,11 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The process's network threads: one for each processor (at least two) on each side, shared by all channels and servers. They are
- * daemon threads that live as long as the process.
+ * The process's network threads: one for each CPU (at least two) on each side, shared by all channels and servers. They
+ * are daemon threads that live as long as the process.
  *
- * <p>Clients and servers have separate threads, so that a server's handler cannot deadlock while it waits for a client's reply in
- * the same process.
+ * <p>Clients and servers have separate threads, so that a server's handler cannot deadlock while it waits for a
+ * client's reply in the same process.
  */
 final class EventLoops {
     private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());

@@ -47,7 +47,7 @@ public record HostPort(String host, int port) {
     /**
      * Checks an address that another process has sent, before it is stored or used.
      *
-     * @throws FsException EINVAL if it is none
+     * @throws FsException EINVAL if it is invalid
      */
     public static void require(String text) {
         try {

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * A channel whose calls end its reconnect backoff. gRPC waits longer after each failed attempt, up to two minutes, and fails calls
- * meanwhile, although their server may have returned. A channel that nobody uses keeps backing off. Thread-safe.
+ * A channel whose calls reset its reconnect backoff. gRPC waits longer after each failed attempt, up to two minutes,
+ * and fails calls meanwhile, although their server may have returned. An unused channel keeps backing off. Thread-safe.
  */
 public final class ReconnectingChannel extends Channel {
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -28,7 +28,10 @@ public final class ReconnectingChannel extends Channel {
         nextAttemptNanos = new AtomicLong(nanoTime.getAsLong());
     }
 
-    /** The call that starts an attempt still fails at once, so that a dead host delays nobody; its retry finds the connection. */
+    /**
+     * The call that starts an attempt still fails at once, so that a dead host delays no caller; its retry finds the
+     * connection.
+     */
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -46,7 +49,7 @@ public final class ReconnectingChannel extends Channel {
         return channel.authority();
     }
 
-    /** For its owner, who shuts it down. */
+    /** Returns the underlying channel, so that its owner can shut it down. */
     public ManagedChannel managed() {
         return channel;
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** Receives the calls that a server refuses because of the caller's role. Used by the transports' threads, so it must not block. */
 @FunctionalInterface
 public interface RefusedCalls {
-    /** Notes nothing. */
+    /** Ignores refused calls. */
     RefusedCalls IGNORED = (caller, call, method) -> {};
 
     /**
-     * Notes a refused call.
+     * Records a refused call.
      *
      * @param caller null if it has shown no valid certificate
      * @param call attributes of the call

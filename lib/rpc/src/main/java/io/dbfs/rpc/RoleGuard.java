@@ -36,14 +36,14 @@ import org.slf4j.LoggerFactory;
  * CallerAttributes}. Thread-safe.
  */
 final class RoleGuard implements ServerInterceptor {
-    /** Beyond these, further callers could fill the log. */
+    /** Limits the number of logged callers, which could otherwise fill the log. */
     private static final int LOGGED_MAX = 1000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleGuard.class);
 
     private final TransportSecurity security;
     private final RefusedCalls refused;
-    /** By full method name. */
+    /** Keyed by full method name. */
     private final Map<String, CallPolicy> policies = new HashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -80,7 +80,7 @@ final class RoleGuard implements ServerInterceptor {
                 : caller.map(known -> policy.allows(known)).orElse(false);
         boolean mayShowToken = !isPlain && caller.isEmpty() && policy.allowsTokens();
         if (allowed || mayShowToken || policy.allowsAnybody()) {
-            // Few services ask, and a context costs something with every call.
+            // Few services need the identity, and creating a context adds cost to every call.
             boolean matters = caller.filter(known -> known.isLimited() || policy.needsCaller())
                     .isPresent();
             ServerCallHandler<Q, A> handler = RecheckedStream.isStream(call)

@@ -44,11 +44,17 @@ public final class RpcServer implements AutoCloseable {
     private static final long CLOSE_SECONDS = 2;
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
 
-    /** How many times as long as a silence a client may take until it can call; many clients may come back at once. */
+    /**
+     * The handshake timeout as a multiple of the stall timeout. It is longer because many clients may reconnect at
+     * once.
+     */
     private static final int HANDSHAKE_TIMEOUT_FACTOR = 3;
     /** Concurrent calls of one client; further ones wait at the client. */
     private static final int CALLS_MAX = 256;
-    /** Flow control window of a client: with less, an upload spends a seventh more processor time on small pieces and their replies. */
+    /**
+     * Flow control window of a client: with less, an upload spends about 14 % more CPU time on small pieces and their
+     * replies.
+     */
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final Server api;
@@ -106,7 +112,7 @@ public final class RpcServer implements AutoCloseable {
         return start(bindAddress, services, wireServices, security, refused, PortLimits.defaults(), handlers);
     }
 
-    /** The same with other limits for gRPC. */
+    /** Starts a server with custom limits for gRPC. */
     static RpcServer start(
             String bindAddress,
             List<ServerServiceDefinition> services,
@@ -139,7 +145,8 @@ public final class RpcServer implements AutoCloseable {
      * @param bindAddress host:port; port 0 picks a free one
      * @param services served by gRPC; their unary methods also by the wire protocol, on the connection's thread
      * @param wireServices further services of the wire protocol
-     * @param wire the process's wire server; serves the API until this server is closed. Both are protected alike
+     * @param wire the process's wire server; serves the API until this server is closed. Both ports use the same
+     *     transport security
      * @param refused receives the calls that callers may not make
      * @param handlers runs the services' methods for gRPC; a direct executor if none of them ever blocks
      * @throws BindException when the address cannot be bound; its message is the address
@@ -219,7 +226,7 @@ public final class RpcServer implements AutoCloseable {
                 .bossEventLoopGroup(EventLoops.SERVER)
                 .workerEventLoopGroup(EventLoops.SERVER)
                 .executor(handlers)
-                // Until then a client holds an engine of TLS for nothing, also if it is never silent for long.
+                // An unfinished handshake holds a TLS engine, even if the client never stalls for long.
                 .handshakeTimeout(
                         HANDSHAKE_TIMEOUT_FACTOR
                                 * connections.limits().stallTimeout().toMillis(),
@@ -251,7 +258,7 @@ public final class RpcServer implements AutoCloseable {
         return api.getPort();
     }
 
-    /** Registers what this process serves to others. */
+    /** Registers the metrics of incoming calls. */
     public void describe(Metrics metrics) {
         wire.calls().describe(metrics, "dbfs_rpc_server", "calls served by this process", "method");
         metrics.gauges("dbfs_peer_memory_bytes", "Memory used by requests and replies of other processes.", values -> {
@@ -299,7 +306,7 @@ public final class RpcServer implements AutoCloseable {
         }
     }
 
-    /** Reports the port of the wire protocol at the API port, who does not encrypt, and what takes long. */
+    /** Reports the wire protocol's port, the unencrypted peers and the slow requests through the API port. */
     private static final class WireDescription extends WireGrpc.WireImplBase {
         private final DescribeReply reply;
         private final TransportSecurity security;

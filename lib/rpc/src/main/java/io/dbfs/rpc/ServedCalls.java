@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the unary calls that a process serves, and notes them while it works on them. Failures are those of the transport: refusals
- * travel in replies. Streams last as long as their clients and are left out. Thread-safe.
+ * Measures the unary calls that a process serves, and tracks them while they run. Failures are those of the transport:
+ * refusals travel in replies. Streams last as long as their clients and are left out. Thread-safe.
  */
 final class ServedCalls implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ServedCalls.class);
@@ -65,7 +65,7 @@ final class ServedCalls implements ServerInterceptor {
             String method = getMethodDescriptor().getFullMethodName();
             long took = times.now() - began;
             times.of(method).took(took, status.isOk() ? null : status.getCode().name());
-            // Others may take as long as they want: a program waits for this one.
+            // A slow call is logged only if a client operation is waiting for it.
             if (took >= LOGGED_NANOS && operation != CurrentOperation.NONE) {
                 CurrentOperation.run(
                         operation, () -> LOG.warn("{} took {} ms", method, TimeUnit.NANOSECONDS.toMillis(took)));
@@ -94,7 +94,7 @@ final class ServedCalls implements ServerInterceptor {
             super.onCancel();
         }
 
-        /** Also after a failure of the method, which closes the call behind this one's back. */
+        /** Also runs if the method throws, in which case the call is closed without passing through this wrapper. */
         @Override
         public void onComplete() {
             request.end();

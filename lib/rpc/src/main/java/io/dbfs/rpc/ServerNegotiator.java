@@ -13,7 +13,10 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.util.Optional;
 
-/** Encrypts connections of a gRPC server; a client that does not is served too, as long as that is allowed. Thread-safe. */
+/**
+ * Negotiates TLS for a gRPC server. Clients without TLS are also served while plain connections are allowed.
+ * Thread-safe.
+ */
 final class ServerNegotiator implements ProtocolNegotiator {
     private final ProtocolNegotiator plain = InternalProtocolNegotiators.serverPlaintext();
     private final TransportSecurity security;
@@ -23,7 +26,7 @@ final class ServerNegotiator implements ProtocolNegotiator {
         this.security = security;
     }
 
-    /** For one connection: the context may be another for the next. */
+    /** Returns a negotiator for one connection, because the TLS context may change before the next. */
     private ProtocolNegotiator tls() {
         return InternalProtocolNegotiators.serverTls(security.server().orElseThrow());
     }

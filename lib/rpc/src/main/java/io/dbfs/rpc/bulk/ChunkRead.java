@@ -43,7 +43,7 @@ public final class ChunkRead {
         this(pool, node, address, timeout, null);
     }
 
-    /** With short-circuit reads of a local node's files where possible. */
+    /** Creates an attempt that reads a local node's files directly if possible. */
     public ChunkRead(
             WirePool pool, NodeId node, String address, Duration timeout, @Nullable ShortCircuit shortCircuit) {
         this.shortCircuit = shortCircuit;

@@ -1,8 +1,8 @@
 package io.dbfs.rpc.bulk;
 
 /**
- * The CRC32C of bytes whose parts have known ones. A CRC is linear: the one of a part shifted by as many zero bytes as follow it,
- * and the one of those that follow, add up to that of both (zlib's crc32_combine).
+ * Combines the CRC32C values of consecutive parts, like zlib's crc32_combine. A CRC is linear, so the result is the
+ * first part's CRC, shifted by one zero byte for each byte of the second part, plus the second part's CRC.
  */
 final class Crc32cSums {
     private static final int POLYNOMIAL = 0x82f6_3b78;

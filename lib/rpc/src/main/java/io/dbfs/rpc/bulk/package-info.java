@@ -1,4 +1,7 @@
-/** Chunk transfer: the client side of writing and reading chunks, also used by nodes to forward chunks to each other. */
+/**
+ * Implements the client side of chunk transfers, which nodes also use to forward chunks to each other. Start with
+ * {@link ChunkWrite} and {@link ChunkRead}.
+ */
 @NullMarked
 package io.dbfs.rpc.bulk;
 

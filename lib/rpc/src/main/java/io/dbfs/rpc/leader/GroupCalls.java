@@ -145,12 +145,12 @@ public final class GroupCalls {
         return waits.observer().get().deadline(policy.operationTimeout(), waits.nanoTime());
     }
 
-    /** The same for a reply that needs no conversion. */
+    /** Calls the leader for a reply that needs no conversion. */
     public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
         return call(RemoteCall.of(method, request));
     }
 
-    /** The same with a timeout that may be shorter. */
+    /** Calls the leader with a timeout that may be shorter. */
     public <R> R call(RemoteCall<R> call, Duration timeout) {
         return call(call, Math.min(deadlineNanos(), deadlineNanos(timeout)));
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** The groups of a system, each with a change log: the namespace and the clusters. Thread-safe. */
 public final class GroupLogs {
-    /** The namespace, among clusters. */
+    /** The group ID of the namespace. All other IDs are those of clusters. */
     public static final int NAMES = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupLogs.class);
@@ -87,7 +87,7 @@ public final class GroupLogs {
     }
 
     /**
-     * Asks a supernode which groups there are now. Blocks.
+     * Fetches the current groups from the supernode. Blocks.
      *
      * @throws FsException ETIMEDOUT if none answers
      */
@@ -135,7 +135,10 @@ public final class GroupLogs {
         return replicas.getOrDefault(group, List.of());
     }
 
-    /** host:port of the nodes that have the contents of files with this home: after a fail-over those of its mirror. Maybe none. */
+    /**
+     * Returns host:port of the nodes that serve this home cluster's files, which after a failover are those of its
+     * mirror. The list may be empty.
+     */
     public List<String> servers(int home) {
         return servers.getOrDefault(home, List.of());
     }
@@ -145,7 +148,7 @@ public final class GroupLogs {
         return new LogFollower(channels, () -> replicas(group), timer, start, consumer);
     }
 
-    /** Tells the threads that ask one server after the other to give up, because this process is stopping. */
+    /** Aborts the calls that are trying one server after another, because this process is stopping. */
     public void stop() {
         isStopped = true;
     }

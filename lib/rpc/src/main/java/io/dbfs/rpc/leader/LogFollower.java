@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the change log of one group, from whichever replica answers: when one dies, it goes on at another, where it was. Each reply
- * is given to the consumer once, in order, and the next one is only asked for when that was taken in. Thread-safe.
+ * Follows the change log of a group from any available replica, and resumes at another if that one fails. Each reply is
+ * delivered once and in order. The next is requested only after the consumer has processed it. Thread-safe.
  */
 public final class LogFollower implements AutoCloseable {
     private static final long RETRY_MILLIS = 100;
@@ -97,7 +97,7 @@ public final class LogFollower implements AutoCloseable {
         Future<?> unused = timer.schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** The consumer has taken the last reply in. */
+    /** Requests the next reply after the consumer has processed the last one. */
     public synchronized void proceed() {
         if (stream != null) {
             stream.request();

@@ -31,7 +31,9 @@ final class RouteLocator extends FollowedLeader {
     private volatile String suspect = "";
     private volatile int turn;
 
-    /** {@code forContents}: locate the cluster that serves the files of this one, which is its mirror after a fail-over. */
+    /**
+     * {@code forContents}: locate the cluster that serves the files of this one, which is its mirror after a failover.
+     */
     RouteLocator(ClusterId cluster, boolean forContents, GroupCalls supernode, LongSupplier nanoTime) {
         super("", nanoTime);
         this.forContents = forContents;

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a mount reports of its operations when it renews its session.
+ * The statistics that a mount sends when it renews its session.
  *
- * @param slow those that have waited for long
- * @param recent those since the previous report
- * @param profile the slowest, while somebody asks for them
+ * @param slow the operations that have been waiting for a long time
+ * @param recent the operations since the previous report
+ * @param profile the slowest operations, while profiling is active
  */
 public record OperationsReport(List<SlowWait> slow, RecentOperations recent, Optional<ProfileResult> profile) {
-    /** Of a mount that has done nothing yet. */
+    /** The report of a mount that has had no operations yet. */
     public static final OperationsReport NONE =
             new OperationsReport(List.of(), new RecentOperations(Duration.ZERO, 0, 0, 0, List.of()), Optional.empty());
 
@@ -21,9 +21,9 @@ public record OperationsReport(List<SlowWait> slow, RecentOperations recent, Opt
     }
 
     /**
-     * The slowest operations of a mount while it was asked for them.
+     * The slowest operations of a mount during profiling.
      *
-     * @param id of the order
+     * @param id identifies the profiling request
      * @param complete whether its time is over
      * @param slowest the slowest first
      */

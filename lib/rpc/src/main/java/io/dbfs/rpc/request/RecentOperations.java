@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  *
  * @param bytes read and written
  * @param writtenBytes the part of the bytes that was written
- * @param samples some of them; together they stand for all
+ * @param samples a weighted sample of the operations
  */
 public record RecentOperations(
         Duration period, long operations, long bytes, long writtenBytes, List<OperationSample> samples) {
@@ -37,7 +37,7 @@ public record RecentOperations(
      * @param bytes that it has read or written, itself alone
      */
     public record OperationSample(long inode, OptionalInt uid, double operations, long bytes, Duration duration) {
-        /** The same for another number of operations. */
+        /** Returns a copy that represents another number of operations. */
         public OperationSample standingFor(double number) {
             return new OperationSample(inode, uid, number, bytes, duration);
         }

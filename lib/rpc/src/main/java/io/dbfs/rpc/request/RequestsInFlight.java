@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that a process works on. Takes no lock, and no memory but for the requests themselves: each thread looks for a free place
- * near its own, in an array of fixed length. Of more than some thousand at once, some are not noted. Thread-safe.
+ * Tracks the running requests of a process without locks or additional allocation. Each thread searches a fixed array
+ * for a free slot near its own. Beyond a few thousand concurrent requests, some are not tracked. Thread-safe.
  */
 public final class RequestsInFlight {
     private static final int PLACES = 4096;
@@ -32,7 +32,7 @@ public final class RequestsInFlight {
     }
 
     /**
-     * A request has arrived. To be ended.
+     * Registers a new request, which the caller must end.
      *
      * @param kind such as the full name of an rpc
      * @param caller its connection's attributes
@@ -62,7 +62,7 @@ public final class RequestsInFlight {
     }
 
     /**
-     * Those that have been worked on for longer than {@link SlowWait#SLOW}, the longest first, at most 100.
+     * Returns the requests that have run for longer than {@link SlowWait#SLOW}, the longest first, at most 100.
      *
      * @param callers formats a caller by the attributes of its connection
      */

@@ -25,7 +25,7 @@ public final class ServedRequest {
     private volatile boolean awaitsClient;
     private volatile @Nullable RequestWait wait;
 
-    /** @param place where {@code all} has it; negative: nowhere */
+    /** @param place the slot in {@code all}, or a negative number if the request is not tracked */
     ServedRequest(RequestsInFlight all, String kind, Attributes caller, int place) {
         this.all = all;
         this.kind = kind;
@@ -39,7 +39,7 @@ public final class ServedRequest {
         return OF_THREAD.get();
     }
 
-    /** This thread works on a request from now on, or on none. Returns what it worked on before. */
+    /** Sets this thread's request, which may be null, and returns the previous one. */
     public static @Nullable ServedRequest enter(@Nullable ServedRequest request) {
         ServedRequest before = OF_THREAD.get();
         if (before != request) {
@@ -58,7 +58,7 @@ public final class ServedRequest {
         }
     }
 
-    /** The current request, if there is one, waits for this from now on; null: for nothing that is known. */
+    /** Records what the current request, if any, is waiting for. Null means no known wait. */
     public static void waitFor(@Nullable RequestWait what) {
         ServedRequest request = OF_THREAD.get();
         if (request != null) {
@@ -66,23 +66,23 @@ public final class ServedRequest {
         }
     }
 
-    /** It waits for its client, for as long as that takes: this is not the server's work. */
+    /** Marks the request as waiting for its client, which does not count as server time. */
     public void awaitClient() {
         awaitsClient = true;
     }
 
-    /** Its client has answered. */
+    /** Marks the end of the wait for the client. */
     public void proceed() {
         busySinceNanos = all.nanoTime();
         awaitsClient = false;
     }
 
-    /** It was answered, or its client is gone. May be called several times. */
+    /** Ends the request after its reply or the client's disconnection. Idempotent. */
     public void end() {
         all.remove(this, place);
     }
 
-    /** How long it has been worked on since its client was last waited for; zero while it is. */
+    /** Returns the time since the last wait for the client, or zero during such a wait. */
     Duration busy(long nowNanos) {
         return awaitsClient ? Duration.ZERO : Duration.ofNanos(nowNanos - busySinceNanos);
     }
@@ -100,13 +100,16 @@ public final class ServedRequest {
         return described.build();
     }
 
-    /** What a request waits for. Thread-safe. */
+    /** A resource or peer that a request waits for. Thread-safe. */
     @FunctionalInterface
     public interface RequestWait {
         /** The disk of the process itself. */
         RequestWait DISK = () -> "its disk";
 
-        /** Such as "node 3"; empty if this is over. Called rarely, by any thread, and does not block. */
+        /**
+         * Returns a text such as "node 3", which is empty after the wait. Called rarely, by any thread, and does not
+         * block.
+         */
         String describe();
 
         /** Sessions of the mounts that are to answer. */

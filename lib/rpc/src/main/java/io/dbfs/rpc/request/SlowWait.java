@@ -13,6 +13,6 @@ import java.util.Optional;
  * @param holder of the lock that it waits for, if it does and if that is known
  */
 public record SlowWait(String operation, long inode, Duration waiting, String waitsFor, Optional<LockHolder> holder) {
-    /** What takes longer is reported. */
+    /** The threshold above which an operation is reported as slow. */
     public static final Duration SLOW = Duration.ofSeconds(1);
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's end of a connection, whose first byte says whether the peer encrypts. So a peer that is configured otherwise than
- * the server is refused at once, for a reason that the log has.
+ * The server's end of a connection, which detects TLS from the first byte. A peer whose configuration does not match
+ * the server's is therefore refused immediately, and the reason is logged.
  */
 final class AcceptedTransport implements WireTransport {
     private final SocketChannel channel;

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  * description; the payload is the message.
  */
 final class CallMessages {
-    /** Number 2047, 64 bits, as protobuf encodes it. */
+    /** The protobuf tag of field 2047 with a fixed 64-bit value. */
     private static final short OPERATION_TAG = 0x7ff9;
 
     private static final int OPERATION_BYTES = Short.BYTES + Long.BYTES;

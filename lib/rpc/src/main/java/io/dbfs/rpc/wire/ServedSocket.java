@@ -30,7 +30,7 @@ final class ServedSocket implements WireSocket {
     /** Unsent replies; guarded by the connection's send lock. */
     private final Deque<ByteBuffer> unsent = new ArrayDeque<>(0);
 
-    /** Encrypted ones that the transport has; guarded by the connection's send lock. */
+    /** The size of the encrypted replies that the transport has buffered; guarded by the connection's send lock. */
     private long encryptedBytes;
 
     private final AtomicLong unsentBytes = new AtomicLong();
@@ -213,7 +213,7 @@ final class ServedSocket implements WireSocket {
         memory.give(count);
     }
 
-    /** By how much the transport's unsent memory has grown since the last call. Requires the send lock. */
+    /** Returns how much the transport's unsent memory has grown since the last call. Requires the send lock. */
     private long encryptedChange() {
         long before = encryptedBytes;
         encryptedBytes = transport.unsentBytes();

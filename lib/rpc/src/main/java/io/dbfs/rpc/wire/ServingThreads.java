@@ -20,7 +20,7 @@ final class ServingThreads implements AutoCloseable {
     private static final Duration LINGER_SHORT = Duration.ofMillis(5);
     private static final long IDLE_SECONDS = 10;
 
-    /** Each thread keeps its own until it ends. */
+    /** Each thread keeps its own waiter until it exits. */
     private static final ThreadLocal<@Nullable SocketWaiter> WAITER = new ThreadLocal<>();
 
     private final Function<WireKind, @Nullable WireService> services;

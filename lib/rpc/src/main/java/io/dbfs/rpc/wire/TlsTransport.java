@@ -180,7 +180,7 @@ final class TlsTransport implements WireTransport {
         }
     }
 
-    /** Tells the peer why the handshake failed. */
+    /** Sends the peer the reason why the handshake failed. */
     private void sendAlert() {
         try {
             boolean sent = writeHandshake();
@@ -209,7 +209,7 @@ final class TlsTransport implements WireTransport {
         }
     }
 
-    /** Sends what the handshake has to say, or an alert. */
+    /** Sends pending handshake messages or an alert. */
     private boolean writeHandshake() throws IOException {
         synchronized (writing) {
             if (!flush()) {

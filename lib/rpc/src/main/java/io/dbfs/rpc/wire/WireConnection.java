@@ -92,8 +92,8 @@ public final class WireConnection implements Closeable {
     }
 
     /**
-     * Connects within one and a half seconds, and agrees on keys within three more. As long as plain connections are allowed, a server
-     * that ends the agreement gets one.
+     * Connects within 1.5 s, and completes the TLS handshake within another 3 s. As long as plain connections are
+     * allowed, one is used if the server aborts the handshake.
      *
      * @param kind of the exchanges
      */
@@ -160,8 +160,9 @@ public final class WireConnection implements Closeable {
     }
 
     /**
-     * Whether the server may handle the frame that it has received. If not, the client is told why, and none of its later frames
-     * is admitted. Each frame is checked, because the server may learn its id while the connection is open.
+     * Whether the server may handle the frame that it has received. If not, the client receives the reason, and none of
+     * its later frames is admitted. Each frame is checked, because the server may learn its id while the connection is
+     * open.
      */
     boolean admitsClient(WireKind kind) throws IOException {
         if (isRefused || claimedSystem.isEmpty()) {
@@ -381,12 +382,15 @@ public final class WireConnection implements Closeable {
         return transport.isEncrypted();
     }
 
-    /** Where the peer's socket is; empty if the connection was closed early. */
+    /** Returns the peer's address; empty if the connection was closed early. */
     public Optional<SocketAddress> remoteAddress() {
         return Optional.ofNullable(socket.channel().socket().getRemoteSocketAddress());
     }
 
-    /** Who the peer is; empty if the connection is not encrypted. At a server it is known once a frame has been received. */
+    /**
+     * Returns the peer's identity; empty if the connection is not encrypted. At a server it is known once a frame has
+     * been received.
+     */
     public Optional<PeerIdentity> peer() {
         return transport.peer().flatMap(Certificates::identity);
     }

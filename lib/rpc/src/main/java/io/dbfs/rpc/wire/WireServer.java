@@ -97,7 +97,7 @@ public final class WireServer implements AutoCloseable {
         return calls;
     }
 
-    /** Those that the process works on, received at this port and by gRPC. */
+    /** Returns the running requests, received at this port and by gRPC. */
     public RequestsInFlight requests() {
         return requests;
     }

@@ -21,10 +21,10 @@ interface WireSocket extends Closeable {
     /** Reserves memory for bytes that are about to be received; waits for it. */
     void reserve(int bytes) throws IOException;
 
-    /** Releases some of it. Thread-safe. */
+    /** Releases part of the reserved memory. Thread-safe. */
     void release(long bytes);
 
-    /** Releases all of it. Thread-safe. */
+    /** Releases all reserved memory. Thread-safe. */
     void release();
 
     /** The frame has been received completely. */

@@ -1,9 +1,10 @@
 /**
- * The wire protocol: a framed TCP protocol for hot-path RPC and bulk data.
+ * Implements the wire protocol, a framed TCP protocol for hot-path RPC and bulk data. Start with {@link WireConnection}.
+ * Clients borrow connections from a {@link WirePool}, and a {@link WireServer} accepts them.
  *
  * <p>A connection for calls or chunks serves one exchange at a time, and both ends handle it on the thread that needs the result:
  * there is no event loop, queue or thread switch between a caller and the peer's handler. gRPC's own transport needs several of
- * these for each call, which dominates small operations on hosts with few processors; it is used for streams and rare calls.
+ * these for each call, which dominates small operations on hosts with few CPUs; it is used for streams and rare calls.
  * gRPC's stubs and services are used unchanged, by {@link io.dbfs.rpc.wire.WireChannel} and {@link
  * io.dbfs.rpc.wire.CallService}. A Raft connection multiplexes many requests.
  *
