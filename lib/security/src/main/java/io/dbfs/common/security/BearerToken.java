@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a program shows gateways instead of a certificate: {@code DBFSU1-HASH-SECRET}. It first compares the authority of a gateway's
- * certificate with the hash; only then it sends the whole text. Immutable.
+ * A token that a program presents to gateways instead of a certificate: {@code DBFSU1-HASH-SECRET}. The client first
+ * compares the CA of a gateway's certificate with the hash; only then does it send the whole text. Immutable.
  *
- * @param authority hash of the authority's public key, as in a {@link JoinToken}
+ * @param authority hash of the CA's public key, as in a {@link JoinToken}
  * @param secret 32 hexadecimal digits in lower case, which are random
  */
 public record BearerToken(String authority, String secret) {
@@ -18,7 +18,7 @@ public record BearerToken(String authority, String secret) {
     /**
      * Reads a token.
      *
-     * @throws IllegalArgumentException if it is none; the message does not repeat it
+     * @throws IllegalArgumentException if it is invalid; the message does not repeat it
      */
     public static BearerToken parse(String text) {
         Matcher parts = TEXT.matcher(text.replaceAll("[\\s'\"]", ""));
@@ -29,17 +29,17 @@ public record BearerToken(String authority, String secret) {
         return new BearerToken(parts.group(1), parts.group(2));
     }
 
-    /** The text that {@link #parse} reads. A secret: it makes its holder the user. */
+    /** The text that {@link #parse} reads. It is secret, because it authenticates its holder as the user. */
     public String text() {
         return "DBFSU1-" + authority + "-" + secret;
     }
 
-    /** What the system stores of a token's text. */
+    /** Returns the hash that the system stores in place of a token's text. */
     public static byte[] hash(String text) {
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Without the secret: this goes to logs. */
+    /** Omits the secret, because the result is logged. */
     @Override
     public String toString() {
         return "token of a user";

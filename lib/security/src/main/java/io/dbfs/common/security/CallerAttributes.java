@@ -7,7 +7,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Who calls, as an attribute of calls over the wire protocol. */
+/** Carries the caller's identity as an attribute of calls over the wire protocol. */
 public final class CallerAttributes {
     /** Absent if the connection is not encrypted. */
     public static final Attributes.Key<PeerIdentity> IDENTITY = Attributes.Key.create("io.dbfs.identity");

@@ -2,7 +2,7 @@ package io.dbfs.common.security;
 
 import io.grpc.Context;
 
-/** Who calls a service's method. The transport sets it for the thread that begins the method. */
+/** Provides the caller's identity to a service. The transport sets it on the thread that starts the method. */
 public final class Callers {
     /**
      * Proven by the client's certificate; absent if it has shown none, as in a system that runs without security. Set for

@@ -17,7 +17,7 @@ public record CapabilityKey(int number, byte[] secret) {
         }
     }
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "capability key " + number;

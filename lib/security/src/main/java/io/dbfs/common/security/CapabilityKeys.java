@@ -18,16 +18,21 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Signs and checks capabilities with the keys that the supernode and all storage nodes share. Thread-safe.
  *
- * <p>A capability is bound to its holder's certificate: to its system, role, name and export. Nobody else can use it.
+ * <p>A capability is bound to its holder's certificate: to its system, role, name and export. No other peer can use it.
  */
 public final class CapabilityKeys {
-    /** How long a file's capability is valid. It may outlive the file's stay in the export, or the export itself, by this. */
+    /**
+     * The lifetime of a file's capability. Access can continue this long after the file leaves the export or the export
+     * is removed.
+     */
     public static final Duration FILE_LIFETIME = Duration.ofMinutes(15);
     /** How long a chunk may be read: its holder could have kept the bytes, which never change. */
     public static final Duration CHUNK_READ_LIFETIME = Duration.ofHours(12);
-    /** How long a new chunk may be written and committed. Clusters void what is not committed in time. */
+    /** How long a new chunk may be written and committed. Clusters invalidate chunks that are not committed in time. */
     public static final Duration CHUNK_WRITE_LIFETIME = Duration.ofMinutes(15);
-    /** A new key follows after this. No capability may live longer: keys are forgotten after some rotations. */
+    /**
+     * The interval of key rotation. No capability may live longer, because keys are discarded after a few rotations.
+     */
     public static final Duration ROTATION = Duration.ofHours(12);
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -39,7 +44,7 @@ public final class CapabilityKeys {
     private final Condition replaced = lock.newCondition();
     private volatile List<Signer> keys = List.of();
 
-    /** Has no key yet. */
+    /** Creates an instance without keys. */
     public CapabilityKeys(InstantSource clock) {
         this.clock = clock;
     }
@@ -92,7 +97,7 @@ public final class CapabilityKeys {
      */
     public SignedCapability sign(CapabilitySubject subject, boolean writes, PeerIdentity holder, Duration lifetime) {
         List<Signer> current = requireKeys();
-        // Some do not know the newest yet.
+        // Some servers may not have the newest key yet.
         Signer key = current.get(Math.max(0, current.size() - 2));
         long expires = clock.instant().plus(lifetime).getEpochSecond();
         byte mode = (byte) (writes ? 1 : 0);
@@ -104,7 +109,7 @@ public final class CapabilityKeys {
                 .array());
     }
 
-    /** Returns if there is a key; otherwise EAGAIN. */
+    /** Fails with EAGAIN if there is no key. */
     public void requireAny() {
         List<Signer> unused = requireKeys();
     }
@@ -117,7 +122,7 @@ public final class CapabilityKeys {
         return current;
     }
 
-    /** Returns if {@link #allows}; otherwise EACCES, or EAGAIN if the key is not known yet. */
+    /** Fails unless {@link #allows}: with EAGAIN if the key is not known yet, and otherwise with EACCES. */
     public void require(SignedCapability capability, CapabilitySubject subject, boolean writes, PeerIdentity holder) {
         if (isAhead(capability)) {
             throw new FsException(Errno.EAGAIN, "this process does not know the key of a capability yet");
@@ -167,7 +172,7 @@ public final class CapabilityKeys {
         return Arrays.copyOf(mac.doFinal(), SIGNATURE_BYTES);
     }
 
-    /** A key with the part of its work that is the same for every signature. Thread-safe. */
+    /** A key with its precomputed MAC state. Thread-safe. */
     private static final class Signer {
         private final int number;
         /** Never updated itself. */

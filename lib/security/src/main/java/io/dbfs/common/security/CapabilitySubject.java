@@ -4,10 +4,10 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 
 /**
- * What a capability is for.
+ * The object to which a capability grants access.
  *
  * @param kind file or chunk: their ids may be equal
- * @param cluster UUID of a chunk's cluster: the ids of chunks are unique there alone. Empty for a file
+ * @param cluster UUID of a chunk's cluster: the ids of chunks are unique only within a cluster. Empty for a file
  */
 public record CapabilitySubject(Kind kind, String cluster, long id) {
     /** Requests for capabilities name this in place of a file: chunks that are still to be written belong to none. */

@@ -94,7 +94,7 @@ public final class Certificates {
         }
     }
 
-    /** New keys, as authorities and processes have them. */
+    /** Generates a key pair for a CA or a process. */
     public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a process proves its identity with, and whom it trusts.
+ * The key, certificates and trust settings of a process.
  *
  * @param key the private key of the first certificate
- * @param chain its own certificate, and the authority's that issued it
- * @param authorities certificates of the system's authorities: several while the authority's key is being replaced
+ * @param chain its own certificate, and the CA's that issued it
+ * @param authorities certificates of the system's CAs: several while the CA's key is being replaced
  * @param revoked serial numbers of certificates that are no longer trusted
  * @param allowsPlain whether peers without a certificate are trusted too, while a system is moved to TLS
  */
@@ -35,9 +35,9 @@ public record Credentials(
         boolean allowsPlain) {
     /** The private key, PKCS #8. Only its owner may read it. */
     public static final String KEY_FILE = "identity.key";
-    /** The process's own certificate, followed by its authority's. */
+    /** The process's own certificate, followed by its CA's. */
     public static final String CHAIN_FILE = "identity.crt";
-    /** The trusted authorities. */
+    /** The trusted CAs. */
     public static final String AUTHORITIES_FILE = "ca.crt";
 
     /** Serial numbers of revoked certificates, one in each line. May be missing. */
@@ -91,7 +91,7 @@ public record Credentials(
     }
 
     /**
-     * Reads a key and certificates that another authority has issued, to show them to clients that are no members.
+     * Reads a key and certificates that another CA has issued, to present them to clients that are not members.
      *
      * @throws IOException if one is missing or damaged; the message names it, and never its contents
      */
@@ -113,7 +113,7 @@ public record Credentials(
         return found;
     }
 
-    /** The same with another opinion of whom to trust. */
+    /** Returns a copy with other trust settings. */
     public Credentials withTrust(Trust trust) throws IOException {
         return new Credentials(
                 key, chain, Certificates.decode(trust.getAuthoritiesList()), serials(trust), trust.getAllowsPlain());
@@ -149,7 +149,7 @@ public record Credentials(
         DurableFiles.replaceForOwner(keyFile, Pem.of(key), "rw-------");
     }
 
-    /** Writes only whom to trust, so that a certificate that another process has just renewed stays in place. */
+    /** Writes only the trust settings, so that a certificate that another process has just renewed stays in place. */
     public void storeTrust(Path directory) throws IOException {
         PrivateDirectory.prepare(directory);
         DurableFiles.replaceForOwner(
@@ -174,7 +174,7 @@ public record Credentials(
         return !revoked.isEmpty() && revoked.contains(Certificates.recordedSerial(member));
     }
 
-    /** Who the holder is. */
+    /** Returns the holder's identity. */
     public PeerIdentity identity() {
         return Certificates.identity(chain.get(0))
                 .orElseThrow(() -> new IllegalStateException("a certificate without a DBFS identity"));

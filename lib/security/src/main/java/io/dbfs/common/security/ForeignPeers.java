@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
 /** The hosts with which a contact was recently refused because they belong to another system. Thread-safe. */
 public final class ForeignPeers {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignPeers.class);
-    /** Refused peers retry every few seconds, so a host that stays silent for this long has been stopped or corrected. */
+    /**
+     * Refused peers retry every few seconds, so a host that makes no attempt for this long has been stopped or
+     * corrected.
+     */
     static final Duration KEPT = Duration.ofSeconds(30);
 
     static final int HOSTS_MAX = 100;

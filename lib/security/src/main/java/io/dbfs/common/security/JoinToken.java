@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What somebody needs to join a system: {@code DBFS1-HASH-ROLES-SECRET@HOST:PORT,...}, such as {@code
- * DBFS1-9f86...-node+mount-2c26...@a:7400,b:7400}. The joiner first asks a server for its certificate and compares its authority with
- * the hash. Only then it sends the secret. Immutable.
+ * A token with which a host joins a system: {@code DBFS1-HASH-ROLES-SECRET@HOST:PORT,...}, such as
+ * {@code DBFS1-9f86...-node+mount-2c26...@a:7400,b:7400}. The joiner first asks a server for its certificate and
+ * compares its CA with the hash. Only then does it send the secret. Immutable.
  *
- * @param authority hash of the authority's public key, see {@link #hashOf}: 64 hexadecimal digits in lower case
- * @param roles what the holder may become; at least one
+ * @param authority hash of the CA's public key, see {@link #hashOf}: 64 hexadecimal digits in lower case
+ * @param roles the roles that the token grants; at least one
  * @param secret 32 hexadecimal digits in lower case, which are random
  * @param servers "host:port" of supernode processes; at least one
  */
 public record JoinToken(String authority, Set<Role> roles, String secret, List<String> servers) {
-    /** Random bytes of a secret: too many to try, so that its plain hash can be stored. */
+    /** The length of a secret. It is too long for a brute-force search, so a plain hash can be stored. */
     public static final int SECRET_BYTES = 16;
 
     /** Longer texts are refused unread. */
@@ -108,7 +108,7 @@ public record JoinToken(String authority, Set<Role> roles, String secret, List<S
         return roles.stream().sorted().map(Role::text).collect(Collectors.joining("+"));
     }
 
-    /** Without the secret: this goes to logs. */
+    /** Omits the secret, because the result is logged. */
     @Override
     public String toString() {
         return "token for " + rolesText() + " at " + String.join(",", servers);

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who the holder of a certificate is. A certificate has it as a URI in its subject alternative names, and says nothing about
- * addresses: these may change.
+ * The identity of a certificate's holder. A certificate stores it as a URI in its subject alternative names, and
+ * contains no addresses, because these may change.
  *
  * @param system id of the system that issued the certificate: letters, digits and '-'
  * @param name of the process or person, unique among those of the role: letters, digits, '.', '_' and '-', at most 63

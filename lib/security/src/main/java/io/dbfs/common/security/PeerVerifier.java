@@ -8,14 +8,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Decides whom to talk to by their certificates alone. Addresses do not matter: a certificate says who somebody is, not where.
- * Thread-safe.
+ * Authenticates peers by their certificates alone. Addresses are ignored, because a certificate states only an
+ * identity. Thread-safe.
  */
 abstract class PeerVerifier extends X509ExtendedTrustManager {
-    /** Returns if this server may serve a client with such a chain. */
+    /** Fails unless this server may serve a client with such a chain. */
     abstract void requireClient(List<X509Certificate> chain) throws CertificateException;
 
-    /** Returns if this client may use a server with such a chain. */
+    /** Fails unless this client may use a server with such a chain. */
     abstract void requireServer(List<X509Certificate> chain) throws CertificateException;
 
     /** The holder of a chain. */

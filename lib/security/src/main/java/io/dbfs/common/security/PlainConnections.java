@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class PlainConnections {
     private final ConcurrentMap<String, Integer> counts = new ConcurrentHashMap<>();
 
-    /** Counts one until the result is run, which may be repeated. */
+    /** Counts a connection until the returned action is run. That action is idempotent. */
     public Runnable add(SocketAddress peer) {
         String host =
                 peer instanceof InetSocketAddress address ? address.getAddress().getHostAddress() : peer.toString();

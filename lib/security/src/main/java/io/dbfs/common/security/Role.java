@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the holder of a certificate is, which determines what it may call. */
+/** The role of a certificate's holder, which determines what it may call. */
 public enum Role {
     /** A process of the supernode. */
     SUPERNODE,
@@ -16,7 +16,7 @@ public enum Role {
     GATEWAY,
     /** A program that uses the file services. */
     CLIENT,
-    /** Somebody who administers the system. */
+    /** An administrator. */
     ADMIN;
 
     /** The role as in certificates, tokens and commands: in lower case. */

@@ -25,7 +25,7 @@ public final class SecretBox {
         this.key = new SecretKeySpec(key, "AES");
     }
 
-    /** Returns bytes that nobody can guess. */
+    /** Returns cryptographically secure random bytes. */
     public static byte[] random(int count) {
         byte[] bytes = new byte[count];
         new SecureRandom().nextBytes(bytes);

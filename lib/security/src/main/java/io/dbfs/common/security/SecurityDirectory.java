@@ -15,14 +15,14 @@ import java.util.function.Supplier;
  * @param path absolute
  */
 public record SecurityDirectory(Path path) {
-    /** Where {@code dbfs init} and {@code dbfs join} put it. */
+    /** The directory that {@code dbfs init} and {@code dbfs join} use. */
     public static final Path DEFAULT = Path.of("/etc/dbfs/security");
 
     private static final String BROWSERS = "console";
 
     private static final String VARIABLE = "DBFS_SECURITY";
 
-    /** The setting of all roles. */
+    /** The setting, which all roles share. */
     public static final Setting<Optional<Path>> SETTING = Setting.of(
             "security",
             SettingType.optional(SettingType.absolutePath()),
@@ -71,8 +71,8 @@ public record SecurityDirectory(Path path) {
     }
 
     /**
-     * TLS for browsers: with the certificate in the folder {@code console}, which one of their authorities has issued, or with that of a
-     * role if there is none.
+     * TLS for browsers: with the certificate in the folder {@code console}, which a CA that browsers trust has issued,
+     * or with that of a role if there is none.
      *
      * @throws IOException if a certificate cannot be read; the message is one line for the user
      */

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /**
- * The TLS context of new connections. It resumes sessions: a second connection between the same processes takes a twentieth of the time,
- * because no certificate is checked again. Therefore it is replaced, and its sessions end, when the credentials change, and in any case
- * after an hour. Thread-safe.
+ * The TLS context of new connections. It resumes sessions: a second connection between the same processes takes 5 % of
+ * the time, because no certificate is checked again. Therefore it is replaced, and its sessions end, when the
+ * credentials change, and in any case after an hour. Thread-safe.
  */
 final class SessionContext {
     private static final long AGE_NANOS_MAX = Duration.ofHours(1).toNanos();

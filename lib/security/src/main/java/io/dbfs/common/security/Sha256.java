@@ -3,7 +3,7 @@ package io.dbfs.common.security;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The hash that keys and secrets are known by. */
+/** Computes the SHA-256 hashes that identify keys and secrets. */
 public final class Sha256 {
     private Sha256() {}
 

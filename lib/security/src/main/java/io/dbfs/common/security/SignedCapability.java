@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** A right to a file or a chunk, which its holder passes on without reading it. Immutable. */
 public final class SignedCapability {
-    /** That of callers who need none, because they may use the whole tree. */
+    /** The empty capability of callers that may access the whole tree. */
     public static final SignedCapability NONE = new SignedCapability(new byte[0]);
 
     private final byte[] encoded;
@@ -13,12 +13,12 @@ public final class SignedCapability {
         this.encoded = encoded;
     }
 
-    /** A capability as a message has it; {@link #NONE} if it is empty. {@code encoded} must not be modified any more. */
+    /** Wraps an encoded capability; {@link #NONE} if it is empty. {@code encoded} must not be modified any more. */
     public static SignedCapability of(byte[] encoded) {
         return encoded.length == 0 ? NONE : new SignedCapability(encoded);
     }
 
-    /** As messages have it; must not be modified. */
+    /** Returns the encoded form, which must not be modified. */
     public byte[] encoded() {
         return encoded;
     }
@@ -38,7 +38,7 @@ public final class SignedCapability {
         return Arrays.hashCode(encoded);
     }
 
-    /** Without its signature, which is a secret. */
+    /** Omits the signature, which is secret. */
     @Override
     public String toString() {
         return isEmpty() ? "no capability" : "a capability";

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Trusts certificates that an authority of this process's system issued, and that are valid now. Clients use servers alone, so that
- * a stolen certificate of a mount makes no server.
+ * Trusts currently valid certificates from a CA of this system. Clients accept only server roles, so a stolen mount
+ * certificate cannot impersonate a server.
  */
 final class SystemTrustManager extends PeerVerifier {
     private static final Set<Role> SERVERS = Set.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY);

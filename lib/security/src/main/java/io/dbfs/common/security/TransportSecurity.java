@@ -27,12 +27,12 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS 1.3 with certificates at both ends, for gRPC and the wire protocol. The engine is the BoringSSL that gRPC brings along,
- * because the JDK's own costs three times the processor time. Thread-safe.
+ * TLS 1.3 with certificates at both ends, for gRPC and the wire protocol. The engine is the BoringSSL that gRPC
+ * bundles, because the JDK's own costs three times the CPU time. Thread-safe.
  */
 public final class TransportSecurity {
     private static final String PROTOCOL = "TLSv1.3";
-    /** Remembered for being resumed. */
+    /** The number of TLS sessions that are cached for resumption. */
     private static final long SESSIONS_MAX = 1000;
 
     private static final TransportSecurity OFF = new TransportSecurity(null, null, null, false);
@@ -68,7 +68,7 @@ public final class TransportSecurity {
         this.mayAllowPlain = mayAllowPlain;
     }
 
-    /** No encryption, and everybody is trusted. */
+    /** Disables encryption and authentication. */
     public static TransportSecurity off() {
         return OFF;
     }
@@ -95,9 +95,9 @@ public final class TransportSecurity {
     }
 
     /**
-     * For the servers of {@code dbfs up}. They accept TLS, and identify a peer without credentials by the owner of its
-     * socket. Their own connections are authenticated in the same way and are not encrypted: only root can read
-     * loopback traffic, and an expired certificate must not stop the system.
+     * Returns the security of the servers of {@code dbfs up}. They accept TLS, and identify a peer without credentials
+     * by the owner of its socket. Their own connections are authenticated in the same way and are not encrypted: only
+     * root can read loopback traffic, and an expired certificate must not stop the system.
      *
      * @param tls returns the result of {@link #on}; called only when a peer uses TLS
      */
@@ -117,17 +117,20 @@ public final class TransportSecurity {
         return Optional.ofNullable(localPeers);
     }
 
-    /** For somebody who has no certificate yet, and asks the supernode of the token's system for one. */
+    /** Returns the security of a host that uses a join token to request its first certificate. */
     public static TransportSecurity joining(JoinToken token) throws SSLException {
         return withoutCertificate(new TokenTrustManager(token.authority(), Set.of(Role.SUPERNODE)));
     }
 
-    /** For a member that calls the supernode without presenting its certificate, because that may be invalid. */
+    /**
+     * Returns the security of a member that calls the supernode without presenting its certificate, because that may be
+     * invalid.
+     */
     public static TransportSecurity anonymous(Credentials member) throws SSLException {
         return withoutCertificate(new SystemTrustManager(() -> member, Set.of(Role.SUPERNODE)));
     }
 
-    /** For a program that shows gateways a token instead of a certificate. */
+    /** Returns the security of a program that presents a token to gateways instead of a certificate. */
     public static TransportSecurity withToken(BearerToken token) throws SSLException {
         return withoutCertificate(new TokenTrustManager(token.authority(), Set.of(Role.GATEWAY, Role.NODE)));
     }
@@ -144,7 +147,7 @@ public final class TransportSecurity {
                 .build();
     }
 
-    /** What this process is. Requires TLS. */
+    /** Returns the role of this process. Requires TLS. */
     public Role role() {
         return Objects.requireNonNull(credentials, "credentials")
                 .get()
@@ -171,8 +174,8 @@ public final class TransportSecurity {
     }
 
     /**
-     * The same, but never with plain connections: for calls whose answers outlast the time in which the system allows those, such as
-     * whom to trust.
+     * Returns a copy that never uses plain connections. It is for replies, such as trust settings, that stay in effect
+     * after the system stops allowing plain connections.
      */
     public TransportSecurity alwaysEncrypted() {
         return new TransportSecurity(credentials, client, server, false, system, localPeers);
@@ -201,23 +204,24 @@ public final class TransportSecurity {
         return mayAllowPlain && credentials != null && credentials.get().allowsPlain();
     }
 
-    /** The connections that a server with certificates has accepted nevertheless. */
+    /** Returns the unencrypted connections that a server with certificates has accepted. */
     public PlainConnections plainConnections() {
         return plainConnections;
     }
 
-    /** For a new connection of a gRPC channel; empty without encryption. */
+    /** Returns the TLS context for a new connection of a gRPC channel; empty without encryption. */
     public Optional<SslContext> client() {
         return Optional.ofNullable(client).map(Supplier::get);
     }
 
-    /** For a new connection to a gRPC server; empty without encryption. */
+    /** Returns the TLS context for a new connection to a gRPC server; empty without encryption. */
     public Optional<SslContext> server() {
         return Optional.ofNullable(server).map(Supplier::get);
     }
 
     /**
-     * For an HTTP server of the JDK; empty without encryption. The server has to require a certificate of the client, or to find out otherwise who calls.
+     * Returns the TLS context for an HTTP server of the JDK; empty without encryption. The server has to require a
+     * certificate of the client, or to authenticate it in another way.
      *
      * @throws SSLException if the JDK has no TLS
      */
@@ -225,7 +229,10 @@ public final class TransportSecurity {
         return credentials == null ? Optional.empty() : Optional.of(httpServer(credentials));
     }
 
-    /** The same with any credentials, which are requested for each handshake and not before. */
+    /**
+     * Returns an HTTP server's TLS context for the given credentials, which are requested for each handshake and not
+     * before.
+     */
     public static SSLContext httpServer(Supplier<Credentials> credentials) throws SSLException {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
@@ -284,13 +291,13 @@ public final class TransportSecurity {
         }
     }
 
-    /** Trusts the servers of the system that a token is for: nobody else may learn its secret. */
+    /** Trusts only the servers of a token's system, so that no other server receives the secret. */
     private static final class TokenTrustManager extends PeerVerifier {
         private final String authority;
         private final Set<Role> servers;
 
         /**
-         * @param authority hash of the authority's key, as the token has it
+         * @param authority hash of the CA's key, as the token has it
          * @param servers roles of those that the token is for
          */
         TokenTrustManager(String authority, Set<Role> servers) {

@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Follows a chain of certificates, as its holder presents it, to an authority that is trusted. After a rotation the chain leads from
- * the new authority to the earlier one, so that also those who know only one of the two find theirs.
+ * Verifies a certificate chain up to a trusted CA. After a rotation, the chain leads from the new CA to the previous
+ * one, so peers that know only one of them can still verify it.
  */
 public final class TrustedPath {
-    /** Longer chains are refused: the system trusts 8 authorities at most. */
+    /** Longer chains are refused: the system trusts 8 CAs at most. */
     private static final int LENGTH_MAX = 9;
 
     private TrustedPath() {}
 
     /**
-     * Returns if the chain's first certificate is valid now and certified by one of the authorities.
+     * Fails unless the chain's first certificate is valid now and certified by one of the CAs.
      *
      * @throws CertificateException if it is not; the message says why
      */
@@ -54,7 +54,7 @@ public final class TrustedPath {
         }
         try {
             PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(authority, null)));
-            // Revoked certificates are in the system's state, not in lists that somebody has to publish.
+            // Revocations are stored in the system's state instead of published revocation lists.
             parameters.setRevocationEnabled(false);
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
@@ -64,7 +64,7 @@ public final class TrustedPath {
     }
 
     /**
-     * Finds the authority that a token names in the chain of a server, and verifies that it has certified the server.
+     * Finds the CA that a token names in the chain of a server, and verifies that it has certified the server.
      *
      * @param authority hash of its key, see {@link JoinToken#hashOf}
      * @throws CertificateException if the server is not of the token's system: it must not learn the secret
