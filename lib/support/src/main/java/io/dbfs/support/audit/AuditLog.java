@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who was let in, and who was not: a JSON object on each line, with {@code time}, {@code action}, {@code by}, {@code from}, {@code
- * subject} and {@code outcome}; what is not known is left out. There are no secrets in it. Written by a thread of its own, so that a
- * slow disk delays nobody. Thread-safe.
+ * Records granted and denied access as a JSON object on each line, with {@code time}, {@code action}, {@code by},
+ * {@code from}, {@code subject} and {@code outcome}; unknown fields are omitted. There are no secrets in it. A
+ * dedicated thread writes it, so that a slow disk delays no request. Thread-safe.
  */
 public final class AuditLog implements AutoCloseable {
     /** Its name in a process's directory. */
@@ -43,10 +43,10 @@ public final class AuditLog implements AutoCloseable {
     /** Keeps nothing. */
     public static final AuditLog NONE = new AuditLog(Optional.empty(), DEFAULT_BYTES_MAX, InstantSource.system());
 
-    /** The outcome of what was not refused. */
+    /** The outcome of a successful action. */
     public static final String DONE = "done";
 
-    /** Refusals in a minute of those without a certificate: they are not to push the others out of the log. */
+    /** Limits the recorded refusals of callers without a certificate, so that they cannot displace other entries. */
     static final int ANONYMOUS_PER_MINUTE = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
@@ -54,7 +54,7 @@ public final class AuditLog implements AutoCloseable {
     private static final int FILES_MAX = 9;
 
     private static final int WAITING_MAX = 1000;
-    /** Lines whose repetitions are recognized. */
+    /** The number of lines that are remembered to suppress duplicates. */
     private static final int ONCE_MAX = 1000;
 
     private static final int TEXT_MAX = 300;
@@ -94,14 +94,14 @@ public final class AuditLog implements AutoCloseable {
     }
 
     /**
-     * Who asks for something, taken from the {@link Callers} of the current call.
+     * The origin of a request, taken from the {@link Callers} of the current call.
      *
      * @param by null if the caller has shown no certificate
      * @param from "host:port", null if it is not known
      */
     public record Source(
             @Nullable PeerIdentity by, @Nullable String from) {
-        /** Of the call that this thread serves. */
+        /** Returns the origin of the call that this thread serves. */
         public static Source current() {
             return new Source(Callers.IDENTITY.get(), Callers.ADDRESS.get());
         }
@@ -162,7 +162,7 @@ public final class AuditLog implements AutoCloseable {
         return true;
     }
 
-    /** Clients choose names, and what they ask for comes back in refusals. */
+    /** Truncates a text, because clients control names, and refusals quote their requests. */
     private static String shortened(String text) {
         return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "...";
     }
@@ -211,7 +211,7 @@ public final class AuditLog implements AutoCloseable {
         return path.resolveSibling(path.getFileName() + "." + number);
     }
 
-    /** Writes what is left. */
+    /** Flushes the queued entries. */
     @Override
     public void close() {
         if (!DaemonThreads.finish(writer)) {

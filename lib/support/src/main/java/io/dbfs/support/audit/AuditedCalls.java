@@ -18,10 +18,7 @@ import io.grpc.ServerServiceDefinition;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Notes in the audit log what administrators change by calls of a server, and calls that were refused because of the caller's role.
- * Thread-safe.
- */
+/** Audits administrative changes, and calls that were refused because of the caller's role. Thread-safe. */
 public final class AuditedCalls implements RefusedCalls {
     /** Clients repeat these calls until the change is complete. */
     private static final Duration REPETITIONS = Duration.ofMinutes(1);
@@ -88,7 +85,7 @@ public final class AuditedCalls implements RefusedCalls {
         @Override
         public void sendMessage(A reply) {
             Refusal refusal = Refusals.in(reply);
-            // Another process is asked then.
+            // The client retries at another process if this one is not the leader.
             if (!refusal.getNotLeader()) {
                 String outcome = Refusals.refused(refusal) ? refusal.getMessage() : AuditLog.DONE;
                 audit.addOnce(REPETITIONS, source, action, subject, outcome);

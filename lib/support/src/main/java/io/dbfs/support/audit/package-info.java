@@ -1,4 +1,7 @@
-/** Who was let in, who was not, and what administrators changed. */
+/**
+ * Writes and reads the audit log, which records granted and denied access and administrative changes. Start with
+ * {@link AuditLog}.
+ */
 @NullMarked
 package io.dbfs.support.audit;
 

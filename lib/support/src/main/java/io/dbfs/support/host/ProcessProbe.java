@@ -13,9 +13,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 
-/** What this process reports of itself with its heartbeats, for the health checks. Thread-safe. */
+/** Collects the statistics that this process sends with its heartbeats for the health checks. Thread-safe. */
 public final class ProcessProbe {
-    /** Counting open files takes time for each. */
+    /** The figures are cached, because counting open files takes time in proportion to their number. */
     private static final Duration VALID = Duration.ofSeconds(10);
 
     private final TransportSecurity security;
@@ -55,7 +55,10 @@ public final class ProcessProbe {
         return figures.build();
     }
 
-    /** What the last collections left: between them the heap of a healthy process fills up as well. */
+    /**
+     * Returns the heap usage after the last garbage collections. Between collections, even a healthy process fills its
+     * heap.
+     */
     private static long collectedHeapBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -65,7 +68,7 @@ public final class ProcessProbe {
                 .sum();
     }
 
-    /** The figures of another process, received now, with how far its clock is ahead. */
+    /** Adds the clock offset to figures that were just received from another process. */
     public static ProcessFigures received(ProcessFigures figures, InstantSource clock) {
         return figures.getClockMillis() == 0
                 ? figures

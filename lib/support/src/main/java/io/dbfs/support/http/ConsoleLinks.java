@@ -35,7 +35,7 @@ public final class ConsoleLinks {
 
     private final InstantSource clock;
 
-    /** By the hash of their secret, the oldest first. */
+    /** Keyed by the hash of their secret, the oldest first. */
     private final Map<String, Grant> grants = new LinkedHashMap<>();
 
     private volatile String url = "";

@@ -32,7 +32,7 @@ public final class HttpListener {
      *
      * @param setting the name of the address's setting, for the error
      * @param address "host:port"; port 0 takes a free one
-     * @param tls empty: without encryption, and for anybody
+     * @param tls empty to disable encryption and authentication
      * @throws IOException with one line for the user if it cannot listen there
      */
     public static HttpServer open(String setting, String address, Optional<SSLContext> tls, Clients clients)
@@ -61,8 +61,8 @@ public final class HttpListener {
     }
 
     /**
-     * The JDK uses the processor's AES instructions only in code of its optimizing compiler, which is off on small hosts. AES-GCM then takes
-     * six times the CPU time of ChaCha20.
+     * The JDK uses the CPU's AES instructions only in code of its optimizing compiler, which is off on small hosts.
+     * AES-GCM then takes six times the CPU time of ChaCha20.
      */
     private static String[] chaChaFirst(String[] suites) {
         return Arrays.stream(suites)
@@ -71,8 +71,9 @@ public final class HttpListener {
     }
 
     /**
-     * The JDK's server otherwise waits without end for the rest of a request, and there are few threads. It also sends the headers of a
-     * reply alone: without this, the rest would wait until they are acknowledged, for 40 ms.
+     * Sets time limits, because the JDK's server would otherwise block one of its few threads on an incomplete request
+     * indefinitely. Also disables Nagle's algorithm: headers are sent separately, and the body would wait 40 ms for
+     * their acknowledgement.
      */
     private static void configure() {
         String seconds = String.valueOf(TIME_MAX.toSeconds());

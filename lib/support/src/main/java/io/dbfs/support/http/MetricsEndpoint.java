@@ -21,11 +21,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /**
- * Serves the metrics of this process to Prometheus, at {@code http://ADDRESS/metrics}, with the TLS of the process if it has
- * certificates. Scraping needs a certificate of the same system then that is not limited to an export.
+ * Serves the metrics of this process to Prometheus, at {@code http://ADDRESS/metrics}, with the TLS of the process if
+ * it has certificates. Scraping then needs a certificate of the same system that is not limited to an export.
  */
 public final class MetricsEndpoint implements Closeable {
-    /** The setting of all roles. */
+    /** The setting, which all roles share. */
     public static final Setting<Optional<String>> SETTING = Setting.of(
             "metrics",
             SettingType.optional(SettingType.listenAddress(Ports.METRICS)),
@@ -53,7 +53,7 @@ public final class MetricsEndpoint implements Closeable {
         this.localPeers = localPeers;
         this.server = server;
         this.exposition = new Exposition(metrics);
-        // A connection beyond the bound is closed, and the thread that accepts them goes on.
+        // A connection beyond the bound is closed, and the accepting thread continues.
         this.threads = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,

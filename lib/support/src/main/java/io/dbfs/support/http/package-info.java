@@ -1,4 +1,7 @@
-/** HTTP servers of a process. */
+/**
+ * Provides the HTTP listeners of a process, its Prometheus endpoint and the console's login links. Start with
+ * {@link HttpListener} and {@link MetricsEndpoint}.
+ */
 @NullMarked
 package io.dbfs.support.http;
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The inodes whose permissions one mount may cache: all that were sent to it since it was last told to drop everything. They are kept
- * as a sparse bitmap, because a mount mostly uses neighboring IDs. Not thread-safe.
+ * The inodes whose permissions one mount may cache: all that were sent to it since its last full invalidation. They are
+ * kept as a sparse bitmap, because a mount mostly uses neighboring IDs. Not thread-safe.
  */
 final class InodeSubscriptions {
     private static final int WORD_SHIFT = 6;
@@ -83,7 +83,7 @@ final class InodeSubscriptions {
         return Math.max(words.size(), unawaited.size()) > InvalidationSubscriber.SUBSCRIPTIONS_MAX;
     }
 
-    /** Removes all inodes. The mount has to be told to drop everything. */
+    /** Removes all inodes. The caller must send the mount a full invalidation. */
     void clear() {
         words.clear();
         unawaited.clear();

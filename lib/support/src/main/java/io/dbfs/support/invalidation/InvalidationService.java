@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InvalidationService extends ChangesGrpc.ChangesImplBase implements AutoCloseable {
     /**
-     * How long invalidations of inodes are batched that a create, rename or unlink has changed. One message for each would take a third
-     * of a busy supernode's time. More mounts wait longer, so that all of them together get at most this number of batches in a second.
+     * Limits the rate of batched invalidations for inodes that a create, rename or unlink has changed. One message per
+     * change would take a third of a busy supernode's time. The limit applies to all mounts together, so the delay
+     * grows with their number.
      */
     private static final long BATCHES_PER_SECOND = 200;
 
@@ -40,8 +41,8 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
     private volatile boolean closed;
 
     /**
-     * @param leadership by session: completes when this process has confirmed its leadership, and fails if it is not the leader or the
-     *     caller may not watch for that session
+     * @param leadership by session: completes when this process has confirmed its leadership, and fails if it is not
+     *     the leader or the caller may not subscribe for that session
      * @param refusals maps a failure of {@code leadership} to a refusal
      * @param nanoTime a monotonic clock
      */
@@ -110,7 +111,8 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
                 }
                 streamSubscriber = current;
             }
-            // Also of later requests: the thread that ended the stream may not have seen the subscriber.
+            // Later requests are checked too, because the thread that ended the stream may not have seen the
+            // subscriber.
             if (over.get()) {
                 return;
             }
@@ -152,7 +154,7 @@ public final class InvalidationService extends ChangesGrpc.ChangesImplBase imple
 
         /** Marks the stream as ended; false if it had ended before. Nothing is sent on it afterwards. */
         private boolean end() {
-            // Before the subscriber is looked for: a request that makes one after that does not use it.
+            // The flag is set before the subscriber is read, so a request that creates one later does not use it.
             boolean first = over.compareAndSet(false, true);
             streams.remove(this);
             InvalidationSubscriber subscriber = streamSubscriber;

@@ -161,7 +161,7 @@ public final class InvalidationSubscribers {
                 originator, !inodes.isEmpty(), subscriber -> subscriber.changed(List.of(), List.of(), inodes));
     }
 
-    /** @param awaited whether mounts of an earlier leader may have cached something of it that they must not use any more */
+    /** @param awaited whether to wait for the mounts of an earlier leader, which may have cached the changed data */
     private CompletableFuture<Void> notifyOthers(
             long originator, boolean awaited, Function<InvalidationSubscriber, CompletableFuture<Void>> change) {
         List<Acknowledgement> awaitedMounts = new ArrayList<>();
@@ -183,14 +183,14 @@ public final class InvalidationSubscribers {
     }
 
     /**
-     * The answer of a mount that may have something in its cache that has changed.
+     * The acknowledgement of a mount that may have cached changed data.
      *
      * @param session {@link #OF_ANY}: the leases of all mounts that an earlier leader knew
      */
     private record Acknowledgement(long session, CompletableFuture<Void> done) {
         static final long OF_ANY = 0;
 
-        /** Completes with the last one. The current request waits for them. */
+        /** Completes when all acknowledgements have arrived, and records that the current request waits for them. */
         static CompletableFuture<Void> all(List<Acknowledgement> awaited) {
             if (awaited.isEmpty()) {
                 return CompletableFuture.completedFuture(null);

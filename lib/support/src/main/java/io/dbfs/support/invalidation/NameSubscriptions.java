@@ -50,7 +50,9 @@ final class NameSubscriptions {
         }
     }
 
-    /** Whether the mount has read names of this directory since it was told to drop them, or may not have dropped them yet. */
+    /**
+     * Whether the mount has read names of this directory since they were invalidated, or may not have dropped them yet.
+     */
     boolean contains(long directory) {
         return directories.contains(directory) || leaving.containsKey(directory);
     }

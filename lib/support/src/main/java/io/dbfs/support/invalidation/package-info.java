@@ -1,4 +1,7 @@
-/** Cache invalidation: the leader's side of the streams to subscribed mounts, and the lease times of both sides. */
+/**
+ * Implements the leader's side of the cache invalidation streams to mounts. Start with {@link InvalidationSubscribers}.
+ * {@link CacheLeaseTimes} defines the lease times that both sides rely on.
+ */
 @NullMarked
 package io.dbfs.support.invalidation;
 
