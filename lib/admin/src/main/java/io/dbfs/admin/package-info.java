@@ -1,4 +1,7 @@
-/** A typed client for administration. It neither parses arguments nor prints. */
+/**
+ * Provides the administration client that commands and the console share. It neither parses arguments nor prints. Start
+ * with {@link AdminClient}.
+ */
 @NullMarked
 package io.dbfs.admin;
 

@@ -109,7 +109,7 @@ public record CheckAdmin(SystemAccess access) {
     }
 
     /**
-     * What {@code dbfs fsck} has looked at and found. The JSON format: fields may be added, but not changed or removed.
+     * The result of {@code dbfs fsck}. The JSON format: fields may be added, but not changed or removed.
      *
      * @param found all inconsistencies; not all of them need to be listed
      * @param skipped the checks that could not be completed, each with its reason
@@ -118,7 +118,7 @@ public record CheckAdmin(SystemAccess access) {
             long names, long files, long found, List<Inconsistency> inconsistencies, List<String> skipped) {}
 
     /**
-     * What waits for garbage collection. The JSON format: fields may be added, but not changed or removed.
+     * The data that awaits garbage collection. The JSON format: fields may be added, but not changed or removed.
      *
      * @param heldFiles deleted files that are still open
      * @param waitingFiles deleted files whose contents clusters still have to drop

@@ -38,7 +38,10 @@ final class CheckedDirectory {
         return "/" + String.join("/", names);
     }
 
-    /** Returns whether the directory's record has another number of entries. A directory that changes meanwhile cannot be judged. */
+    /**
+     * Returns whether the directory's record has another number of entries. A directory that changes meanwhile cannot
+     * be checked.
+     */
     boolean isMiscounted(DirectoryPart part) {
         long changed = part.getDirectory().getCtimeNanos();
         if (changedNanos == -1) {

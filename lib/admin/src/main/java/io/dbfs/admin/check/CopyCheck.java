@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The copies of one file's chunks on one node, as verified now. The component names are those of its JSON: they may be added, but not
- * changed or removed.
+ * The copies of one file's chunks on one node, as verified now. The component names are JSON field names: they may be
+ * added, but not changed or removed.
  *
  * @param intact number of intact copies
  * @param damaged ids of chunks whose copy is damaged
@@ -25,14 +25,14 @@ import java.util.Map;
  * @param unverified ids of chunks for which the node has not answered
  */
 public record CopyCheck(String node, long intact, List<String> damaged, List<String> missing, List<String> unverified) {
-    /** What a node may have to read for one answer. */
+    /** The maximum amount of data that a node reads for one request. */
     private static final int REQUEST_BYTES_MAX = 32 << 20;
 
     private static final int REQUEST_CHUNKS_MAX = 16;
 
-    /** What is known of one node's copies. */
+    /** The verification state of one node's replicas. */
     private record Copies(Deque<ChunkInfo> left, List<ChunkInfo> asked, Map<ChunkInfo, CopyState> found) {
-        /** Chooses what to ask for next. */
+        /** Selects the chunks for the next request. */
         void next() {
             asked.clear();
             long bytes = 0;
@@ -50,14 +50,14 @@ public record CopyCheck(String node, long intact, List<String> damaged, List<Str
             }
         }
 
-        /** Ends the questions to a node that does not answer: it would need as long for each of the others. */
+        /** Skips the remaining chunks of an unreachable node, because each further request would also time out. */
         void skipRemaining() {
             asked.addAll(left);
             left.clear();
         }
     }
 
-    /** Has the nodes read all copies of these chunks, side by side. */
+    /** Verifies all replicas of these chunks, on all nodes in parallel. */
     static List<CopyCheck> run(SystemAccess system, List<ListedNode> nodes, List<ChunkInfo> chunks) {
         Map<ListedNode, Copies> copies = new LinkedHashMap<>();
         for (ListedNode node : nodes) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a regular file's contents consist of.
+ * The chunks and inline data of a regular file.
  *
  * @param version counts changes of the contents
  * @param cluster serves the file now

@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a regular file's contents are. The component names are those of its JSON: they may be added, but not changed or removed.
+ * The locations of a regular file's replicas. The component names are JSON field names: they may be added, but not
+ * changed or removed.
  *
  * @param path from the root of the system
  * @param version counts changes of the contents
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters hosts of the cluster's voting nodes, one for each
  * @param nodes the host of each node of the cluster, by the node's name
  * @param zones the zone of each host, of those in a named one
- * @param groups sorted by number of hosts: what is lost first comes first
+ * @param groups sorted by number of hosts, the most vulnerable first
  * @param mirror null if the cluster has no mirror
  */
 public record FileCopyReport(
@@ -50,7 +51,7 @@ public record FileCopyReport(
         return node + " (host " + host + (zone == null ? "" : ", zone " + zone) + ")";
     }
 
-    /** How many hosts may be lost at once, whichever they are; -1 if a part of the file cannot be read now. */
+    /** Returns how many arbitrary hosts may fail at once, or -1 if part of the file is already unreadable. */
     int toleratedHosts() {
         int fewest =
                 groups.stream().mapToInt(group -> group.hosts().size()).min().orElse(Integer.MAX_VALUE);

@@ -7,11 +7,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the servers know of a file or directory. The JSON format: fields may be added, but not changed or removed.
+ * The metadata of a file or directory. The JSON format: fields may be added, but not changed or removed.
  *
  * @param inode as text: JSON numbers do not hold 64 bits everywhere
- * @param created null if it was not noted
- * @param directory what is in a directory; null for others
+ * @param created null if it was not recorded
+ * @param directory the usage of a directory; null for others
  * @param contents of a regular file; null for others
  */
 public record FileDescription(

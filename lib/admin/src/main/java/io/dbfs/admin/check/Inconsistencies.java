@@ -3,7 +3,7 @@ package io.dbfs.admin.check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a check has found. Beyond a bound it is only counted. Not thread-safe. */
+/** Collects the findings of a check. Findings beyond a limit are only counted. Not thread-safe. */
 public final class Inconsistencies {
     private static final int LISTED_MAX = 100_000;
 

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts all names of files of which a walk has not found as many as there should be. */
+/** Recounts the names of files whose link count differs from the number of names that a scan has found. */
 final class LinkCheck {
     private static final int BATCH_MAX = 1000;
 
@@ -39,7 +39,7 @@ final class LinkCheck {
         inodes(inodes).forEach((id, inode) -> {
             Inode earlier = before.getOrDefault(id, Inode.getDefaultInstance());
             int names = counts.getOrDefault(id, 0);
-            // A file that was linked or renamed meanwhile cannot be judged.
+            // A file that was linked or renamed meanwhile cannot be checked.
             if (earlier.getCtimeNanos() == inode.getCtimeNanos() && names != inode.getLinkCount()) {
                 LinkedFile file = suspects.getOrDefault(id, new LinkedFile(() -> "inode " + id, 0));
                 found.add(

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks clusters what the loss of some nodes would do. */
+/** Queries the clusters to predict the effect of losing nodes. */
 record LossForecast(SystemAccess system, Progress progress) {
     /**
      * Predicts the effect of losing all of these at once.
@@ -65,7 +65,10 @@ record LossForecast(SystemAccess system, Progress progress) {
                         .toList());
     }
 
-    /** What a node's removal would do, if nothing was copied before. It may be dead: the files that it alone has are lost then. */
+    /**
+     * Predicts the effect of removing a node without draining it. The node may be dead; files that only it stores are
+     * then lost.
+     */
     LossReport ofRemoval(ClusterNode node) {
         return report(
                 node.cluster(),
@@ -76,7 +79,7 @@ record LossForecast(SystemAccess system, Progress progress) {
                 true);
     }
 
-    /** Their figures may be of different moments. */
+    /** Ignores the statistics, which may have been sampled at different times. */
     private static boolean isSame(ClusterNode first, ClusterNode second) {
         return first.cluster().getClusterId() == second.cluster().getClusterId()
                 && first.name().equals(second.name());

@@ -4,17 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the loss of some nodes at once would do to their cluster. The component names are those of its JSON: they may be added, but not
- * changed or removed.
+ * The effect on a cluster of losing several nodes at once. The component names are JSON field names: they may be added,
+ * but not changed or removed.
  *
  * @param nodes names of those that would be lost
- * @param keepsMajority whether the cluster could go on; otherwise no file of it can be read until enough nodes are back
+ * @param keepsMajority whether the cluster would keep its quorum; otherwise no file of it can be read until enough
+ *     nodes are back
  * @param lostFiles paths of files of which a part would be lost; at most {@link #FILES_MAX}
  * @param moreFiles there are more such files
- * @param allFiles how many files the cluster has if none of its nodes is left: all are lost, also those whose contents are in the
- *     metadata; otherwise 0
+ * @param allFiles how many files the cluster has if none of its nodes is left: all are lost, also those whose contents
+ *     are in the metadata; otherwise 0
  * @param lastCopies chunks with one copy left
- * @param bytesToCopy that would have to be copied for as many copies as before
+ * @param bytesToCopy that would have to be copied to restore the replica count
  * @param freeBytes that the other nodes have room for
  * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
  * @param mirrorLagFiles the files whose latest changes that mirror lacks
@@ -35,7 +36,7 @@ public record LossReport(
         boolean supernodeKeepsQuorum) {
     static final int FILES_MAX = 1000;
 
-    /** Whether a file would be lost, or the cluster would stand still. */
+    /** Whether a file would be lost, or the cluster would be unavailable. */
     public boolean isHarmful() {
         return !keepsMajority || allFiles > 0 || !lostFiles.isEmpty();
     }

@@ -15,7 +15,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Compares all names with the inodes that they refer to. Each entry and its inode are of one state. Not thread-safe. */
+/**
+ * Compares all names with the inodes that they refer to. Each entry and its inode are read atomically. Not thread-safe.
+ */
 final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     private final Set<Integer> clusters;
     private final Inconsistencies found;
@@ -48,12 +50,15 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
         new TreeWalk<>(servers, this).run(root, new CheckedDirectory());
     }
 
-    /** Files of which more or fewer names were found than they should have. Names may have moved meanwhile. */
+    /**
+     * Returns the files whose link count differs from the number of names found. Concurrent renames can also cause
+     * this.
+     */
     Map<Long, LinkedFile> suspects() {
         return linked;
     }
 
-    /** How many names were looked at. */
+    /** Returns the number of names checked. */
     long names() {
         return names;
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node with what it says of its scrubbing.
+ * A node and its scrub status.
  *
  * @param reply empty if the node has not answered
  */

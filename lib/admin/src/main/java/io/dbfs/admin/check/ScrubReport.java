@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far each node of a cluster is with verifying its chunks. The component names are those of its JSON: they may be added, but not
+ * The scrub progress of each node in a cluster. The component names are JSON field names: they may be added, but not
  * changed or removed.
  */
 public record ScrubReport(String cluster, List<Node> nodes) {
@@ -17,7 +17,7 @@ public record ScrubReport(String cluster, List<Node> nodes) {
     /**
      * A node.
      *
-     * @param answers whether it has said anything
+     * @param answers whether it has responded
      * @param current the pass that is running; null if none is
      * @param last the last complete pass; null before the first
      * @param waitingForRepair damaged copies that still have to be replaced
@@ -85,7 +85,7 @@ public record ScrubReport(String cluster, List<Node> nodes) {
         return new ScrubReport(cluster, nodes.stream().map(Node::of).toList());
     }
 
-    /** In UTC. */
+    /** Formats a time in UTC. */
     static String time(long epochMillis) {
         return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
     }

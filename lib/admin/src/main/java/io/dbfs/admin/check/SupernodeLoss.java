@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a failure would leave of the supernode. The component names are those of its JSON: they may be added, but not changed or removed.
+ * The effect of a failure on the supernode. The component names are JSON field names: they may be added, but not
+ * changed or removed.
  *
  * @param lost the addresses of the processes that would fail
  * @param voters the number of voting processes
@@ -35,7 +36,7 @@ public record SupernodeLoss(List<String> lost, int voters, int votersLeft) {
                 (int) left);
     }
 
-    /** Returns whether the supernode could go on. Otherwise no file can be opened in any cluster. */
+    /** Returns whether the supernode would keep its quorum. Otherwise no file can be opened in any cluster. */
     public boolean keepsQuorum() {
         return lost.isEmpty() || votersLeft > voters / 2;
     }

@@ -10,7 +10,7 @@ public final class Polling {
 
     private Polling() {}
 
-    /** Asks again and again until the answer is true, for about this time; returns the last answer. */
+    /** Polls until the condition is true or the approximate timeout elapses, and returns the last result. */
     public static boolean await(BooleanSupplier question, Duration timeout) {
         boolean answer = question.getAsBoolean();
         for (long polls = timeout.dividedBy(POLL_INTERVAL); !answer && polls > 0 && pause(POLL_INTERVAL); polls--) {
@@ -19,7 +19,7 @@ public final class Polling {
         return answer;
     }
 
-    /** Waits; returns false if the thread is to end instead. */
+    /** Sleeps, and returns false if the thread is interrupted. */
     public static boolean pause(Duration time) {
         try {
             TimeUnit.MILLISECONDS.sleep(time.toMillis());

@@ -22,7 +22,7 @@ public final class Replicas {
         };
     }
 
-    /** What a supernode process is: leader, voter, learner, or leaving. */
+    /** Returns the role of a supernode process: leader, voter, learner, or leaving. */
     public static String role(SupernodeStatus supernode) {
         if (supernode.getLeaving()) {
             return "leaving";

@@ -52,7 +52,7 @@ public final class SystemAccess implements AutoCloseable {
     private final @Nullable String selectedCluster;
     private final Channels channels;
     private final SystemGroups groups;
-    /** By home cluster. Each keeps the leader that it has found. */
+    /** Keyed by home cluster. Each entry caches its leader. */
     private final Map<Integer, GroupCalls> contents = new ConcurrentHashMap<>();
 
     private @Nullable SystemAccess encrypted;
@@ -169,7 +169,7 @@ public final class SystemAccess implements AutoCloseable {
                         .call(method, request));
     }
 
-    /** The reply of the leader that serves the files of this home cluster: its mirror's after a fail-over. */
+    /** The reply of the leader that serves the files of this home cluster: its mirror's after a failover. */
     public <Q, A> A contents(int homeCluster, MethodDescriptor<Q, A> method, Q request) {
         return timely(
                 "the leader of cluster " + homeCluster
@@ -189,7 +189,7 @@ public final class SystemAccess implements AutoCloseable {
         return each(addresses, method, request, timeout);
     }
 
-    /** The same with another timeout. */
+    /** Calls several processes in parallel with the given timeout. */
     public <Q, A> Map<String, A> each(
             Collection<String> addresses, MethodDescriptor<Q, A> method, Q request, Duration maxWait) {
         CallOptions options = within(maxWait);

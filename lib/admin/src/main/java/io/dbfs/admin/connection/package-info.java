@@ -1,4 +1,7 @@
-/** Reaches the leaders and servers of a system within a timeout. */
+/**
+ * Calls the leaders and servers of a system within a timeout, and explains failed calls. Start with
+ * {@link SystemAccess}.
+ */
 @NullMarked
 package io.dbfs.admin.connection;
 

@@ -12,7 +12,7 @@ import io.dbfs.common.text.Quoting;
 import java.time.Instant;
 import java.util.Locale;
 
-/** The JSON of commands, made of records: the names of their components are its members. */
+/** Serializes the results of commands. The component names of records become JSON field names. */
 public final class JsonText {
     private static final Gson COMPACT = new GsonBuilder()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
@@ -23,7 +23,7 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** The same to put into something larger. */
+    /** Returns a JSON tree that can be embedded in a larger document. */
     public static JsonElement tree(Object view) {
         return COMPACT.toJsonTree(view);
     }
@@ -43,7 +43,7 @@ public final class JsonText {
         return String.format(Locale.ROOT, "%04o", mode);
     }
 
-    /** A record, or a list of them. */
+    /** Serializes a record or a list of records. */
     public static String of(Object view) {
         return Quoting.json(new GsonBuilder()
                 .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)

@@ -6,13 +6,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to a file, as JSON. The component names are the format: they may be added, but not changed or removed.
+ * A change of a file, as JSON. The component names are the format: they may be added, but not changed or removed.
  *
  * @param oldPath where it was; null unless it was moved
  * @param size null unless it was written
  * @param parent the inode of the directory of the path; null unless it was created, deleted or moved
  * @param movedIn whether it existed elsewhere before; null unless it was created
- * @param cursor goes on after this change; null if there is none for it alone
+ * @param cursor resumes after this change; null if there is none for it alone
  */
 public record ListedChange(
         String change,
@@ -27,7 +27,6 @@ public record ListedChange(
         @Nullable Boolean movedIn,
         @Nullable String cursor) {
 
-    /** As a gateway reports it. */
     public static ListedChange of(FileChange change, @Nullable String cursor) {
         return new ListedChange(
                 change.getType().name().toLowerCase(Locale.ROOT),

@@ -28,7 +28,6 @@ public record ListedFile(
         @Nullable String target,
         Map<String, String> tags) {
 
-    /** As a gateway describes it. */
     public static ListedFile of(FileInfo file) {
         return new ListedFile(
                 JsonText.path(file.getPath()),

@@ -4,11 +4,11 @@ import io.dbfs.files.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An upload that goes on in parts, as JSON. The component names are the format: they may be added, but not changed or removed.
+ * A resumable upload, as JSON. The component names are the format: they may be added, but not changed or removed.
  *
- * @param committedBytes where it goes on
+ * @param committedBytes the offset at which it resumes
  * @param size null if it was not announced
- * @param ahead requests that have their turn before at its gateway; null if it does not wait
+ * @param ahead requests queued before it at its gateway; null if it does not wait
  */
 public record ListedTransfer(
         String id,
@@ -20,7 +20,6 @@ public record ListedTransfer(
         String expires,
         @Nullable Integer ahead) {
 
-    /** As a gateway describes it. */
     public static ListedTransfer of(Transfer transfer) {
         return new ListedTransfer(
                 transfer.getId(),

@@ -1,4 +1,6 @@
-/** The JSON format that commands and the console share. */
+/**
+ * Defines the JSON output that commands and the console share. Start with {@link JsonText}.
+ */
 @NullMarked
 package io.dbfs.admin.json;
 

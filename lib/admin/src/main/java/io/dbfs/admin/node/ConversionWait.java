@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Waits for a server to encrypt its data directory. The server is stopped meanwhile and cannot be told from one that has died, so the wait
- * is limited by the amount of data.
+ * Waits for a server to encrypt its data directory. The server is stopped meanwhile and cannot be distinguished from
+ * one that has died, so the wait is limited by the amount of data.
  */
 final class ConversionWait {
     /** The maintenance window is renewed after each round. */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of encryption at rest. The component names are those of its JSON: they may be added, but not changed or removed.
+ * The state of encryption at rest. The component names are JSON field names: they may be added, but not changed or
+ * removed.
  *
  * @param recoveryKey the fingerprint of the recovery key; null if the system is not encrypted
  * @param retiring nodes whose keys will be destroyed once they have left their cluster

@@ -145,7 +145,7 @@ public record NodeAdmin(SystemAccess access) {
     }
 
     /**
-     * Begins to remove a node of which nothing is needed.
+     * Starts the removal of an empty node.
      *
      * @throws CommandFailure if it still has chunks
      */

@@ -13,7 +13,7 @@ public final class NodeJson {
     private NodeJson() {}
 
     /**
-     * What {@code dbfs node list --json} prints.
+     * Returns the object that {@code dbfs node list --json} prints.
      *
      * @param cluster with the load of its nodes
      */
@@ -45,7 +45,7 @@ public final class NodeJson {
         return object;
     }
 
-    /** What {@code dbfs supernode list --json} prints. */
+    /** Returns the object that {@code dbfs supernode list --json} prints. */
     public static JsonObject of(SupernodeStatus supernode) {
         JsonObject object = new JsonObject();
         object.addProperty("address", supernode.getAddress());

@@ -7,13 +7,13 @@ import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
 import java.util.Locale;
 
-/** What a node is doing, in words. */
+/** Formats the state of a node as text. */
 public final class NodeText {
     private static final long MILLIS_PER_MINUTE = 60_000;
 
     private NodeText() {}
 
-    /** Its state, as {@code dbfs node list} shows it. */
+    /** Returns the node's state, as {@code dbfs node list} shows it. */
     public static String state(ListedNode node) {
         if (node.getRecord().getState() == NodeState.LEAVING) {
             if (isDrained(node)) {
@@ -51,13 +51,13 @@ public final class NodeText {
                         + " s";
     }
 
-    /** Its host, with the zone if one is named. */
+    /** Returns the node's host, with the zone if one is named. */
     public static String place(ListedNode node) {
         String zone = node.getRecord().getZone();
         return zone.isEmpty() ? node.getHost() : node.getHost() + " (" + zone + ")";
     }
 
-    /** What it is in the cluster's Raft group. */
+    /** Returns the node's role in the cluster's Raft group. */
     public static String role(ListedNode node) {
         if (node.getLeads()) {
             return "leader";
@@ -65,14 +65,14 @@ public final class NodeText {
         return node.getVotes() ? "voter" : "learner";
     }
 
-    /** Whether it is to store nothing, and the cluster needs nothing of it any more. */
+    /** Returns whether the node accepts no data and the cluster no longer depends on it. */
     public static boolean isDrained(ListedNode node) {
         return node.getRecord().getState() == NodeState.LEAVING
                 && node.getRecord().getDrained()
                 && !node.getHoldsChunks();
     }
 
-    /** A leader that has just begun does not know the bytes yet. */
+    /** A new leader does not know the remaining bytes yet. */
     private static String left(ListedNode node) {
         return node.getChunkBytes() == 0 ? "" : ", " + Quantities.describeBytes(node.getChunkBytes()) + " left";
     }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The background work of a cluster. The component names are those of its JSON: they may be added, but not changed or removed.
+ * The background work of a cluster. The component names are JSON field names: they may be added, but not changed or
+ * removed.
  *
  * @param running by node
  */
@@ -74,7 +75,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
         }
     }
 
-    /** {@code paths}: of files that are to be named by them. */
+    /** Converts a reply. Files that appear in {@code paths} are shown by path. */
     public static TaskOverview of(String cluster, ListTasksReply tasks, Map<Long, List<String>> paths) {
         return new TaskOverview(
                 cluster,

@@ -1,4 +1,7 @@
-/** Storage nodes and supernode processes. */
+/**
+ * Administers storage nodes, supernode processes and the encryption of their data directories. Start with
+ * {@link NodeAdmin}, {@link SupernodeAdmin} or {@link EncryptionAdmin}.
+ */
 @NullMarked
 package io.dbfs.admin.node;
 

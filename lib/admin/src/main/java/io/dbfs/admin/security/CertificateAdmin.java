@@ -53,7 +53,7 @@ public record CertificateAdmin(SystemAccess access) {
                 .getSerialsCount();
     }
 
-    /** Creates a new certificate authority, and returns the authorities that are trusted now. */
+    /** Creates a new certificate authority, and returns the CAs that are trusted now. */
     public Trust rotate() {
         Trust before = access.supernode(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
                 .getTrust();

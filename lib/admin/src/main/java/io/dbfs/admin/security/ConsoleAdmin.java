@@ -28,7 +28,7 @@ public record ConsoleAdmin(SystemAccess access) {
     /** Each process answers from its own memory or disk. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** A login link. The component names are those of its JSON: they may be added, but not changed or removed. */
+    /** A login link. The component names are JSON field names: they may be added, but not changed or removed. */
     public record Link(String link, String url, boolean readOnly, String expires) {}
 
     /**

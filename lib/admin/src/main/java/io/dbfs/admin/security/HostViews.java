@@ -16,7 +16,7 @@ public final class HostViews {
     /**
      * A token.
      *
-     * @param token the text to join with; null where it is not known any more
+     * @param token the text to join with; null if it is not known any more
      * @param supernodeUsesLeft how many more hosts may take the role supernode in addition to the roles
      */
     public record Token(
@@ -31,7 +31,7 @@ public final class HostViews {
             @Nullable String creator,
             @Nullable String export,
             int supernodeUsesLeft) {
-        /** With its text, if that is known. */
+        /** Describes a token, including its text if that is known. */
         public static Token of(@Nullable String text, TokenInfo info) {
             return new Token(
                     text,

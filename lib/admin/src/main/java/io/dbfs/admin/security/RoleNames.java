@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Roles as people type them. */
+/** Parses role names in arguments. */
 public final class RoleNames {
     private static final String KNOWN =
             Arrays.stream(Role.values()).map(Role::text).collect(Collectors.joining(", "));
@@ -28,7 +28,7 @@ public final class RoleNames {
                         CommandFailure.usage(argument + ": " + text + " (expected: one of the roles " + KNOWN + ")"));
     }
 
-    /** What a token for these roles has to be for: a storage node also serves files, with a certificate of its own. */
+    /** Adds the implied roles of a token. A storage node also serves files, which needs a separate certificate. */
     public static List<Role> complete(List<Role> roles) {
         Set<Role> all = EnumSet.copyOf(roles);
         if (all.contains(Role.NODE)) {

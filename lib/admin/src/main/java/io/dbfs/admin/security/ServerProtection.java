@@ -64,12 +64,12 @@ public record ServerProtection(
                         reply.getIdentifiesLocalUsers());
     }
 
-    /** Whether it would serve and call everybody as before if certificates were required now. */
+    /** Returns whether all of the server's connections would still work if certificates were required. */
     public boolean isReady() {
         return Boolean.TRUE.equals(secured) && plainClients.isEmpty();
     }
 
-    /** What it waits for, for people. */
+    /** Describes what the server still needs before certificates can be required. */
     public String text() {
         if (secured == null) {
             return "not responding";

@@ -48,7 +48,7 @@ public final class TokenExchange implements AutoCloseable {
     }
 
     /**
-     * The same for a host that will store data.
+     * Requests a certificate for a host that will store data.
      *
      * @param encryptionObstacle why it cannot encrypt that data; an encrypted system then issues no certificate
      */

@@ -45,10 +45,10 @@ public final class UserViews {
     /**
      * A token.
      *
-     * @param token its text; null where it is not known any more
+     * @param token its text; null if it is not known any more
      */
     public record Token(@Nullable String token, String id, String created, String expires) {
-        /** With its text, if that is known. */
+        /** Describes a token, including its text if that is known. */
         public static Token of(@Nullable String text, UserTokenInfo info) {
             return new Token(
                     text, UserViews.id(info), HostViews.time(info.getCreated()), HostViews.time(info.getExpires()));
@@ -79,17 +79,17 @@ public final class UserViews {
         }
     }
 
-    /** How a token is named in lists. */
+    /** Returns the ID under which a token is listed. */
     static String id(UserTokenInfo token) {
         return id(token.getHash().toByteArray());
     }
 
-    /** The same for the hash of a token's text. */
+    /** Returns the ID of the token with this hash. */
     public static String id(byte[] hash) {
         return HexFormat.of().formatHex(hash, 0, ID_BYTES);
     }
 
-    /** Refuses what no user can be named. */
+    /** Rejects an invalid user name. */
     public static String requireName(String name) {
         if (!PeerIdentity.isName(name)) {
             throw CommandFailure.usage(name + ": invalid name (expected: 1 to 63 letters, digits, '.', '_' and '-')");

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Programs that keep old changes from being deleted, because they have still to read them. */
+/** Lists the consumers that prevent old changes from being deleted because they have not read them yet. */
 public final class ChangePins {
     private ChangePins() {}
 

@@ -6,7 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the health checks have found. The component names are those of its JSON: they may be added, but not changed or removed.
+ * A finding of the health checks. The component names are JSON field names: they may be added, but not changed or
+ * removed.
  *
  * @param severity "warning" or "error"
  * @param mutedUntil null if it is not muted

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the health and activity of a system, and mutes findings. */
 public record HealthAdmin(SystemAccess access) {
-    /** All nodes have reported to a new leader after this time, or are silent. */
+    /** All nodes have reported to a new leader after this time, or are unreachable. */
     private static final int PARTIAL_SECONDS_MAX = 15;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -55,7 +55,8 @@ public record HealthAdmin(SystemAccess access) {
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * From the leader, once all nodes have reported to it. Without a leader that is what is wrong.
+     * Returns the leader's findings, once all nodes have reported to it. A missing leader is itself reported as a
+     * finding.
      *
      * @throws CommandFailure if no process of the supernode answers
      */
@@ -103,10 +104,10 @@ public record HealthAdmin(SystemAccess access) {
     }
 
     /**
-     * Mutes a code.
+     * Mutes a health code.
      *
-     * @param subject empty: all
-     * @param time from now on; zero: not muted any more
+     * @param subject empty for all subjects
+     * @param time how long to mute the code, or zero to unmute it
      */
     public void mute(String code, String subject, Duration time) {
         MuteFindingsRequest request = MuteFindingsRequest.newBuilder()
@@ -128,7 +129,7 @@ public record HealthAdmin(SystemAccess access) {
                         .build());
     }
 
-    /** Asks the supernode's leader for the busiest. */
+    /** Returns the busiest subjects according to the supernode's leader. */
     public List<ActivityView> activity(ActivityGrouping grouping) {
         GetActivityRequest request =
                 GetActivityRequest.newBuilder().setGrouping(grouping).build();
@@ -152,10 +153,10 @@ public record HealthAdmin(SystemAccess access) {
     }
 
     /**
-     * What waits, the longest first. Without a leader the servers themselves say why.
+     * Returns the slow operations, the longest first. Without a leader the servers report the causes themselves.
      *
      * @param warnings receives a line for each server that does not respond
-     * @param paths finds those of inodes
+     * @param paths finds the paths of inodes
      */
     public List<SlowView> slow(
             GetStatusReply status, Consumer<String> warnings, Function<Set<Long>, Map<Long, List<String>>> paths) {
@@ -214,8 +215,8 @@ public record HealthAdmin(SystemAccess access) {
     }
 
     /**
-     * What a mount, a user, a directory or a node is busy with. The component names are those of its JSON: they may be added, but not changed
-     * or removed.
+     * The activity of a mount, a user, a directory or a node. The component names are JSON field names: they may be
+     * added, but not changed or removed.
      *
      * @param subject such as "host:/mnt/data", a uid, a path, or a node's name
      * @param latencySeconds mean duration of an operation
@@ -243,7 +244,8 @@ public record HealthAdmin(SystemAccess access) {
     }
 
     /**
-     * A change of the system's state. The component names are those of its JSON: they may be added, but not changed or removed.
+     * A change of the system's state. The component names are JSON field names: they may be added, but not changed or
+     * removed.
      *
      * @param severity "info", "warning" or "error"
      * @param code the finding that has appeared or was resolved; null for other events
@@ -270,7 +272,8 @@ public record HealthAdmin(SystemAccess access) {
     }
 
     /**
-     * One of the slowest operations. The component names are those of its JSON: they may be added, but not changed or removed.
+     * One of the slowest operations. The component names are JSON field names: they may be added, but not changed or
+     * removed.
      *
      * @param file a path, or an inode such as "inode 7"
      * @param waitedFor what it waited for longest; null if for no other process

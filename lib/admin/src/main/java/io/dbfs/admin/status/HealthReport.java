@@ -3,7 +3,7 @@ package io.dbfs.admin.status;
 import java.util.List;
 
 /**
- * What {@code dbfs health} shows.
+ * The report that {@code dbfs health} shows.
  *
  * @param findings errors first
  */
@@ -16,7 +16,7 @@ public record HealthReport(List<FindingView> findings) {
         findings = List.copyOf(findings);
     }
 
-    /** Whether the same things are wrong; figures may differ. */
+    /** Returns whether both reports have the same findings, ignoring their figures. */
     public boolean isSame(HealthReport other) {
         return identities().equals(other.identities());
     }
@@ -27,7 +27,7 @@ public record HealthReport(List<FindingView> findings) {
                 .toList();
     }
 
-    /** 0, 1 or 2, by the worst finding that is not muted. */
+    /** Returns 0, 1 or 2, depending on the worst finding that is not muted. */
     public int exitStatus() {
         return findings.stream()
                 .filter(finding -> finding.mutedUntil() == null)

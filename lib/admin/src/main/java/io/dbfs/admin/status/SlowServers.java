@@ -19,13 +19,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks supernodes and storage nodes what they have worked on for long, also if none of them leads. */
+/** Queries supernode processes and storage nodes for their slow requests. This needs no leader. */
 final class SlowServers {
-    /** One that hangs is to delay the others' answers only this long. */
+    /** Limits how long an unresponsive server delays the result. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final GetStatusReply status;
-    /** By address. */
+    /** Keyed by address. */
     private final Map<String, String> names = new TreeMap<>();
 
     private SlowServers(GetStatusReply status) {
@@ -69,7 +69,7 @@ final class SlowServers {
                 request.getBusyMillis() / 1000.0,
                 HostPort.parse(address).host(),
                 null,
-                // Without the package.
+                // Strip the package name.
                 request.getKind().substring(request.getKind().lastIndexOf('.') + 1),
                 null,
                 waitsFor(request),

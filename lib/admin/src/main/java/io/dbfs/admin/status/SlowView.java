@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation that waits, in a mount or in a server. The component names are those of its JSON: they may be added, but not changed or
- * removed.
+ * An operation that waits, in a mount or in a server. The component names are JSON field names: they may be added, but
+ * not changed or removed.
  *
  * @param mountPoint null in a server
  * @param operation in a server, the request
@@ -31,7 +31,7 @@ public record SlowView(
     static final Comparator<SlowView> LONGEST =
             Comparator.comparingDouble(SlowView::waitingSeconds).reversed();
 
-    /** @param paths of files that are to be named by them */
+    /** @param paths the paths to show in place of inode numbers */
     static List<SlowView> of(List<SlowMount> mounts, Map<Long, List<String>> paths) {
         return mounts.stream()
                 .flatMap(mount -> mount.getOperationsList().stream().map(operation -> of(mount, operation, paths)))

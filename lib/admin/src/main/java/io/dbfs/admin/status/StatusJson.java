@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatusJson {
     private static final String UNKNOWN = "unknown";
-    /** Kept, because it learns the records by reflection. */
+    /** Shared, because Gson caches the results of reflection. */
     private static final Gson JSON = new GsonBuilder()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
             .serializeNulls()
@@ -53,7 +53,7 @@ public final class StatusJson {
         return JSON.toJson(system(status, now));
     }
 
-    /** The same to take parts from. */
+    /** Returns the status as a JSON tree. */
     public static JsonObject tree(GetStatusReply status, Instant now) {
         return JSON.toJsonTree(system(status, now)).getAsJsonObject();
     }

@@ -1,9 +1,9 @@
 package io.dbfs.admin.status;
 
-/** How good or bad something is. */
+/** The severity of a check's result. */
 public enum Verdict {
     OK,
-    /** It works, but worse than it could, or not for long. */
+    /** The subject works, but is degraded or about to fail. */
     WARNING,
     /** Something does not work. */
     PROBLEM

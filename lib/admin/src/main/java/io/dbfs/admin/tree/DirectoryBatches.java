@@ -9,7 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Visits the directories of a tree in batches. It goes deep first, and so keeps at most two batches for each level. */
+/**
+ * Visits the directories of a tree in batches. The traversal is depth-first, and so keeps at most two batches for each
+ * level.
+ */
 final class DirectoryBatches {
     /** Reads the page of a directory that follows a cookie, or the first one for 0. */
     interface Pages {

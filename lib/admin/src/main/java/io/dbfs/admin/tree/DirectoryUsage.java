@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is in a directory and everything below it. Not thread-safe. */
+/** Accumulates the usage of a directory tree. Not thread-safe. */
 final class DirectoryUsage {
     private final String path;
     private final @Nullable DirectoryUsage parent;

@@ -49,7 +49,7 @@ public record MirrorAdmin(SystemAccess system) {
         change(ChangeMirrorRequest.newBuilder().setChange(MirrorChange.UNMIRROR).setCluster(cluster));
     }
 
-    /** One step of a fail-over; returns whether the mirror serves. */
+    /** One step of a failover; returns whether the mirror serves. */
     public boolean fail(String cluster, boolean force) {
         return change(ChangeMirrorRequest.newBuilder()
                 .setChange(MirrorChange.FAIL)
@@ -57,7 +57,7 @@ public record MirrorAdmin(SystemAccess system) {
                 .setForce(force));
     }
 
-    /** One step of a return to a cluster that had failed; returns whether it serves. */
+    /** Performs one step of a failback, and returns whether the recovered cluster is serving. */
     public boolean recover(String cluster, boolean force) {
         return change(ChangeMirrorRequest.newBuilder()
                 .setChange(MirrorChange.RECOVER)

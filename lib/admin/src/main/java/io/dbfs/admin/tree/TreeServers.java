@@ -5,7 +5,7 @@ import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 
-/** The servers that a walk asks. Failures are {@link io.dbfs.common.FsException}s. */
+/** The servers that a traversal queries. Failures are {@link io.dbfs.common.FsException}s. */
 public interface TreeServers {
     /** Asks the supernode for the entries of directories. */
     ReadTreeReply readTree(ReadTreeRequest request);

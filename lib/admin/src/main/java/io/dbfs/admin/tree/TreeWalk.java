@@ -14,17 +14,18 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Visits a directory with everything below it, with many directories in each request. It goes on in the deepest ones, so that it
- * remembers no more than one reply for each level of the tree. What is moved meanwhile may be visited twice, or not at all.
+ * Visits a directory with everything below it, with many directories in each request. The traversal is depth-first, so
+ * that it remembers no more than one reply for each level of the tree. An entry that is moved meanwhile may be visited
+ * twice, or not at all.
  *
- * @param <T> what the visitor remembers of a directory
+ * @param <T> the visitor's state for a directory
  */
 public final class TreeWalk<T> {
     private static final int DIRECTORIES_MAX = 1000;
 
-    /** Receives what a walk finds. */
+    /** Receives the entries that a traversal finds. */
     public interface Visitor<T> {
-        /** Some entries of a directory; several calls have them all. */
+        /** Receives a batch of a directory's entries. A directory may take several calls. */
         void visit(T directory, DirectoryPart part);
 
         /** Returns what to remember of a subdirectory; its entries follow later. */

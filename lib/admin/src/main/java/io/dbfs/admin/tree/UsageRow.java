@@ -1,7 +1,7 @@
 package io.dbfs.admin.tree;
 
 /**
- * What is in a directory and everything below it, or in a file. The JSON format: fields may be added, but not changed or removed.
+ * The usage of a directory tree or a file. The JSON format: fields may be added, but not changed or removed.
  *
  * @param directories below this one
  * @param others symbolic links, devices, sockets and pipes

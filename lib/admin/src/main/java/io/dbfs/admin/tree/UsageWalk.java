@@ -15,21 +15,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds up what is in a tree. Not thread-safe. */
+/** Computes the usage of a tree by traversing it. Not thread-safe. */
 public final class UsageWalk implements TreeWalk.Visitor<DirectoryUsage> {
-    /** Of directories with a line of their own; deeper ones then count in the one above. */
+    /** The maximum number of directories with their own row. Deeper ones then count towards their parent. */
     private static final int LISTED_MAX = 100_000;
 
     private final TreeServers servers;
     private final FileSizes sizes;
     private final int depth;
     private final Progress.Step step;
-    /** Of files with several names: how many are still to be found. A file is removed with its last name. */
+    /** The number of names still to be found for each hard-linked file. A file is removed with its last name. */
     private final Map<Long, Integer> linked = new HashMap<>();
 
     private int listed;
 
-    /** @param depth of the directories that are counted by themselves */
+    /** @param depth the depth down to which directories are listed separately */
     UsageWalk(TreeServers servers, int depth, Progress.Step step) {
         this.servers = servers;
         this.depth = depth;
@@ -39,7 +39,7 @@ public final class UsageWalk implements TreeWalk.Visitor<DirectoryUsage> {
 
     /** The usage of a directory or file, then of the directories below it, the largest first. */
     public static List<UsageRow> run(SystemAccess system, Inode top, String path, int depth, Progress progress) {
-        // Of a part of the system nobody counts the names.
+        // The number of names is known only for the whole system.
         long names = top.getId() == SystemTree.ROOT ? system.statusFromLeader().getInodes() : 0;
         try (Progress.Step step = progress.start("names", names)) {
             return new UsageWalk(new SystemTree(system), depth, step)
