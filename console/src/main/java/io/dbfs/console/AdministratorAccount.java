@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 /** An administrator at the console, who accesses files as root. Thread-safe. */
 final class AdministratorAccount implements ConsoleAccount {
     private static final Logger LOG = LoggerFactory.getLogger(AdministratorAccount.class);
-    /** Waiting twice as long is within the time that a reply may take. */
+    /** Twice this timeout still fits within the time limit for an HTTP reply. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** The supernode tries to take a snapshot for six seconds before it reports the reason for a failure. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(8);
-    /** Gateways go by the certificate. */
+    /** Gateways identify the caller by the certificate. */
     private static final String ROOT = "0:0";
 
     private final String name;

@@ -1,14 +1,14 @@
 package io.dbfs.console;
 
 /**
- * What somebody who has logged in may see and do: the servers check each call by this person's own certificate or token. Thread-safe.
- * Methods may block for a few seconds, and throw {@link ConsoleRefusal}.
+ * The queries and actions of a logged-in user. The servers check each call against this user's own certificate or
+ * token. Thread-safe. Methods may block for a few seconds, and throw {@link ConsoleRefusal}.
  */
 public interface ConsoleAccount extends AutoCloseable {
-    /** As the audit log names the person. */
+    /** Returns the user's name in the audit log. */
     String name();
 
-    /** Whether more than files can be seen. */
+    /** Returns whether the user may see the administration pages as well as files. */
     boolean administers();
 
     /** Whether every action and upload is refused. */
@@ -16,13 +16,15 @@ public interface ConsoleAccount extends AutoCloseable {
         return false;
     }
 
-    /** Whether the certificate or token has been withdrawn. False if no server can tell; never throws. */
+    /**
+     * Returns whether the certificate or token has been revoked, or false if no server can confirm that. Never throws.
+     */
     boolean isRevoked();
 
     /** A page's data, as JSON. */
     String read(PageQuery query);
 
-    /** Does what the command does, under the same conditions; returns a JSON object. */
+    /** Executes an action with the same checks as the equivalent command, and returns a JSON object. */
     String execute(PageAction pageAction);
 
     /**
@@ -33,13 +35,13 @@ public interface ConsoleAccount extends AutoCloseable {
     FilePart readFile(String path, long offset, int length);
 
     /**
-     * Adds a part to an upload that an order has begun.
+     * Adds a part to an upload that an action has started.
      *
-     * @param last the file appears under its name
+     * @param last whether this part completes the file, which then appears under its name
      */
     void writeFile(String transfer, long offset, byte[] bytes, boolean last);
 
-    /** Gives the rights back. */
+    /** Releases the account's credentials. */
     @Override
     void close();
 }

@@ -17,19 +17,19 @@ final class ConsoleApi {
 
     private static final String COOKIE_RULES = "; Path=/; Secure; HttpOnly; SameSite=Strict";
     private static final String CSRF_HEADER = "X-CSRF-Token";
-    /** Anybody can ask for these, and they take a while. */
+    /** Logins are limited because they are slow and need no prior authentication. */
     private static final int LOGINS_AT_ONCE = 2;
 
     private static final WebReply DONE = WebReply.json("{}");
-    /** Not a refusal, which browsers would report as an error of the page. */
+    /** This is a successful reply, because browsers would report a refusal as a page error. */
     private static final WebReply NO_SESSION = WebReply.json("{\"name\":null}");
 
     /** Browsers report a refusal as an error of the page, and do not show its reason to scripts that follow a page. */
     private static final WebReply LOGGED_OUT = PageStream.only("logout");
 
-    /** Of a file's contents, in one request. */
+    /** The maximum amount of file data in one request. */
     private static final int PART_BYTES_MAX = 4 << 20;
-    /** About the JSON of the longest listing. */
+    /** The approximate JSON size of the longest listing. */
     private static final int LISTING_BYTES = 8 << 20;
 
     /** The usual limit of the JSON of the {@link #RESULT_PAGES}. */

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the console shows and changes: {@code /api/NAME}. docs/console-api.md describes each. */
+/** The pages of the console, which are served at {@code /api/NAME}. docs/console-api.md describes each. */
 enum ConsolePage {
     STATUS(5),
     /** Shows a dead node within three seconds. The others are slower, to keep the console's cost low. */
@@ -25,7 +25,7 @@ enum ConsolePage {
     SNAPSHOTS(5),
     USAGE(5),
     OWNERS(5),
-    /** Takes one request for every 250 quotas. */
+    /** Takes one request forevery 250 quotas. */
     QUOTAS(15),
     FILES(0),
     FILE(0),
@@ -39,22 +39,22 @@ enum ConsolePage {
 
     private final Duration interval;
 
-    /** @param seconds between two reads; 0 if everybody sees something else */
+    /** @param seconds the refresh interval, or 0 if the contents depend on the user */
     ConsolePage(int seconds) {
         interval = Duration.ofSeconds(seconds);
     }
 
-    /** Whether all who may see it see the same. Others are about the files of one person. */
+    /** Returns whether all authorized users see the same data. The other pages show one user's files. */
     boolean isShared() {
         return !interval.isZero();
     }
 
-    /** Between two reads for those who follow it. */
+    /** Returns the refresh interval for streams of this page. */
     Duration interval() {
         return interval;
     }
 
-    /** As in the path of its address. */
+    /** Returns the name of the page in its URL. */
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }

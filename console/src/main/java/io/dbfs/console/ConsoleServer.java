@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class ConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
     private static final String API = "/api/";
-    /** Streams never take all of them. */
+    /** Exceeds the number of streams, so that threads remain for other requests. */
     private static final int THREADS = PageStream.STREAMS_MAX + 8;
 
     private static final int WAITING_MAX = 64;

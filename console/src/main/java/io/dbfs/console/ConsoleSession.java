@@ -5,11 +5,11 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who has logged in.
+ * The session of a logged-in user.
  *
  * @param id the secret in the browser's cookie
  * @param csrfToken the secret that the console's own pages send along: other sites cannot read it
- * @param begunNanos when, by the monotonic clock
+ * @param begunNanos the login time on the monotonic clock
  */
 record ConsoleSession(String id, String csrfToken, ConsoleAccount account, long begunNanos) {
     /** Whether a request that changes something comes from the console's pages. */
@@ -19,7 +19,7 @@ record ConsoleSession(String id, String csrfToken, ConsoleAccount account, long 
                         csrfToken.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Without the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "session of " + account.name();

@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who has logged in. Sessions are in memory alone, so they end with the process. Thread-safe. */
+/** Tracks login sessions. They are kept only in memory, and are lost when the process exits. Thread-safe. */
 final class ConsoleSessions implements AutoCloseable {
-    /** After this time without a request; an open page sends some all the time. */
+    /** A session expires after this time without a request. An open page sends requests continuously. */
     static final Duration IDLE_MAX = Duration.ofMinutes(30);
 
     static final Duration LIFETIME = Duration.ofHours(12);
@@ -104,12 +104,12 @@ final class ConsoleSessions implements AutoCloseable {
         remove(entry -> entry.session.equals(session));
     }
 
-    /** Closes the accounts of sessions that are over. */
+    /** Closes the accounts of expired sessions. */
     void expire() {
         remove(this::isOver);
     }
 
-    /** Ends the sessions whose certificate or token has been withdrawn. Blocks while servers are asked. */
+    /** Ends the sessions whose certificate or token has been revoked. Blocks while servers are asked. */
     void endRevoked() {
         List<ConsoleSession> all;
         synchronized (this) {

@@ -2,14 +2,14 @@ package io.dbfs.console;
 
 import com.google.protobuf.ByteString;
 
-/** Paths are bytes, and JSON has text: the console writes them percent-encoded, as in addresses. */
+/** Percent-encodes paths as in URLs, because paths are bytes and JSON can only carry text. */
 final class EncodedPath {
     private static final int HEX = 16;
     private static final String PLAIN = "/-._~";
 
     private EncodedPath() {}
 
-    /** Everything but ASCII letters, digits and {@code /-._~} as %XX. */
+    /** Encodes everything but ASCII letters, digits and {@code /-._~} as %XX. */
     static String encode(ByteString path) {
         StringBuilder text = new StringBuilder(path.size());
         for (byte next : path) {

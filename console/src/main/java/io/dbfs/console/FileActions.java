@@ -8,7 +8,10 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.services.client.FilesClient;
 import java.util.concurrent.TimeUnit;
 
-/** What somebody changes of the files, as the commands {@code dbfs put}, {@code rm}, {@code update} and {@code tag}. */
+/**
+ * Executes the file browser's actions, which correspond to {@code dbfs put}, {@code rm}, {@code update} and
+ * {@code tag}.
+ */
 final class FileActions {
     private static final long MILLIS_MAX = TimeUnit.DAYS.toMillis(100_000);
 

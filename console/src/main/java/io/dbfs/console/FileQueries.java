@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** What somebody sees of the files, as the commands {@code dbfs ls}, {@code stat}, {@code find} and {@code watch}. Thread-safe. */
+/**
+ * Answers the file browser's queries, which correspond to {@code dbfs ls}, {@code stat}, {@code find} and
+ * {@code watch}. Thread-safe.
+ */
 final class FileQueries {
     private static final int ENTRIES_MAX = 20_000;
     private static final int FOUND_MAX = 200;
@@ -33,7 +36,7 @@ final class FileQueries {
     private final Supplier<OwnerNames> owners;
     private final SnapshotQueries snapshots;
 
-    /** @param clock of the servers, roughly */
+    /** @param clock approximates the servers' time */
     FileQueries(InstantSource clock, Supplier<OwnerNames> owners, SnapshotQueries snapshots) {
         this.snapshots = snapshots;
         this.owners = owners;
@@ -56,7 +59,7 @@ final class FileQueries {
         };
     }
 
-    /** The argument that most pages and orders about files have. */
+    /** Returns the path argument, which most file queries and actions have. */
     static ByteString path(PageArguments arguments) {
         return EncodedPath.decode(arguments.text("path"));
     }
@@ -144,7 +147,7 @@ final class FileQueries {
         return transfers.toJsonArray();
     }
 
-    /** Those since a cursor, or in the last seconds; a page's cursor goes on after it. */
+    /** Returns the changes since a cursor or in the last seconds, with a cursor for the next page. */
     private String changes(FilesClient client, PageArguments arguments) {
         WatchRequest.Builder request = WatchRequest.newBuilder().setPath(path(arguments));
         if (arguments.find("cursor").isPresent()) {

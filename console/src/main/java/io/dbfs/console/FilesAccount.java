@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A user of the file services at the console: gateways check each call. Thread-safe. */
 final class FilesAccount implements ConsoleAccount {
-    /** Within the time that a reply may take. */
+    /** Fits within the time limit for an HTTP reply. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /** A restore that ends within this time reports its result in the reply to the action. */
@@ -35,7 +35,7 @@ final class FilesAccount implements ConsoleAccount {
     private @Nullable FilesClient client;
 
     /**
-     * @param gateways finds "host:port" of those that are there now
+     * @param gateways finds "host:port" of the current gateways
      * @param snapshots lists all snapshots of the system
      */
     FilesAccount(

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Who mounts the system, what mounts are busy with, and what they have locked. */
+/** Shows the mounts of the system, their activity and their locks. */
 record MountPage(AdminClient admin) {
     String read(StatusCache.Entry status) {
         Map<String, ActivityView> busy = admin.health().activity(ActivityGrouping.BY_MOUNT).stream()

@@ -1,7 +1,7 @@
 package io.dbfs.console;
 
 /**
- * Something to change.
+ * A change that a user requests on a page.
  *
  * @param page shows the result
  * @param action such as "drain"

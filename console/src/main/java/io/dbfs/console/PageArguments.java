@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a request says beside its page, by name. Immutable. */
+/** The named arguments of a request. Immutable. */
 record PageArguments(Map<String, String> values) {
     private static final int BAD_REQUEST = 400;
 

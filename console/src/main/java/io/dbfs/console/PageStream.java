@@ -31,7 +31,7 @@ final class PageStream implements AutoCloseable {
     private final SharedPages pages;
     private final LongSupplier nanoTime;
     private final Semaphore free = new Semaphore(STREAMS_MAX);
-    /** Streams wait for it between two reads. */
+    /** Wakes up the streams between two reads. */
     private volatile CountDownLatch change = new CountDownLatch(1);
 
     private volatile boolean closed;
@@ -82,7 +82,7 @@ final class PageStream implements AutoCloseable {
         } while (!closed && nanoTime.getAsLong() - begun < LENGTH.toNanos());
     }
 
-    /** A system without a leader is something to show, not the end of the stream. */
+    /** A missing leader is reported as an event and does not end the stream. */
     private String event(ConsoleAccount account, PageQuery query) {
         try {
             return event("page", pages.read(account, query));

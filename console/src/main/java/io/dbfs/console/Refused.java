@@ -11,7 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Supplier;
 
-/** Failures of commands, as the console reports them. */
+/** Converts command failures to console refusals. */
 final class Refused {
     static final int BAD_REQUEST = 400;
     static final int FORBIDDEN = 403;

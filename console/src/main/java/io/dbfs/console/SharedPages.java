@@ -8,23 +8,23 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a page once for all who follow it. Everybody still reads something with the own rights every few seconds: whose rights have ended
- * sees nothing more after that. Thread-safe.
+ * Shares one read of a page among all its viewers. Each account still makes a read with its own credentials every few
+ * seconds, so a revoked or expired account soon loses access. Thread-safe.
  */
 final class SharedPages {
     static final Duration OWN_READ_INTERVAL = Duration.ofSeconds(30);
-    /** Queries differ by what they are about; the one that was not asked for longest is dropped. */
+    /** Each distinct query has an entry. The least recently used one is evicted. */
     private static final int PAGES_MAX = 64;
 
     private final LongSupplier nanoTime;
     private final Map<PageQuery, SharedPage> pages = new LinkedHashMap<>(PAGES_MAX, 0.75F, true);
-    /** When somebody has last read something with the own rights. */
+    /** The time of each account's last read with its own credentials. */
     private final Map<ConsoleAccount, Long> ownReads = new WeakHashMap<>();
 
-    /** The lock of each is held during a read, for which the others wait. */
+    /** A cached page. Its lock is held during a read, so other viewers wait for the result. */
     private static final class SharedPage {
         private @Nullable String text;
-        /** That no server has answered. */
+        /** The failure of the last read, if no server responded. */
         private @Nullable ConsoleRefusal failure;
 
         private long readNanos;
@@ -50,7 +50,7 @@ final class SharedPages {
             if (isFresh && text != null) {
                 return text;
             }
-            // Those who have waited for it would wait as long again, one after the other.
+            // The failure is shared, because otherwise each waiting viewer would time out in turn.
             if (isFresh && page.failure != null) {
                 throw page.failure;
             }
@@ -93,7 +93,7 @@ final class SharedPages {
         ownReads.put(account, nanoTime.getAsLong());
     }
 
-    /** Everything is read anew: something was changed, or nobody looks any more. */
+    /** Empties the cache after a change, or when no viewers remain. */
     synchronized void clear() {
         pages.clear();
     }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * @param nanoTime a monotonic clock
  */
 record SnapshotActions(SnapshotAdmin snapshots, LongSupplier nanoTime) {
-    /** Within the time that a reply may take. */
+    /** Fits within the time limit for an HTTP reply. */
     private static final Duration ESTIMATE_TIME_MAX = Duration.ofSeconds(6);
 
     /** Returns a JSON object. */

@@ -12,7 +12,7 @@ import io.dbfs.support.audit.AuditTail;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What an administrator sees of the system, as the commands print it with {@code --json}. Thread-safe. */
+/** Provides the administration pages in the format that the commands print with {@code --json}. Thread-safe. */
 final class SystemPages {
 
     private final AdminClient admin;

@@ -41,7 +41,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final String USER_TOKEN = "DBFSU";
-    /** Within the time that a reply may take. */
+    /** Fits within the time limit for an HTTP reply. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private static final int NAME_BYTES = 4;
@@ -49,7 +49,7 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final long OWNER_NAMES_SECONDS = 10;
 
     private final List<String> supernodes;
-    /** With this process's own certificate: users have none, and may not ask where gateways are. */
+    /** Uses this process's certificate, because users have none and may not list the gateways. */
     private final AdminClient own;
 
     private final TransportSecurity security;
@@ -69,7 +69,7 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * @param supernodes "host:port" of those that are asked: never the token's, which anybody can write
+     * @param supernodes "host:port" of the processes to call; the addresses in a token are untrusted and never used
      * @param own the certificate of this supernode process
      * @param auditDirectory contains the audit logs of this process
      */

@@ -12,7 +12,7 @@ final class WebFiles {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String STYLE = "text/css; charset=utf-8";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
-    /** Of the library that draws charts. */
+    /** The resource directory of the chart library. */
     private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
     private static final List<String> SCRIPTS = List.of(

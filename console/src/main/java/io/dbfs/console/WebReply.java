@@ -34,7 +34,7 @@ record WebReply(int status, String type, byte[] body) {
                 refusal.status(), "application/json", error.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sets what every reply has, streams too. */
+    /** Sets the security headers of every reply, including streams. */
     static void protect(Headers headers) {
         headers.set("Content-Security-Policy", CONTENT_POLICY);
         headers.set("X-Content-Type-Options", "nosniff");

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What the console reads of a browser's request. */
+/** Parses a browser's request. */
 record WebRequest(HttpExchange exchange) {
     private static final int BODY_BYTES_MAX = 16 << 10;
 
@@ -29,7 +29,7 @@ record WebRequest(HttpExchange exchange) {
         return exchange.getRequestHeaders().getFirst(name);
     }
 
-    /** Whether the browser wants the changes too. */
+    /** Returns whether the browser requests a stream of updates. */
     boolean wantsEvents() {
         String accept = header("Accept");
         return accept != null && accept.contains("text/event-stream");
@@ -48,7 +48,7 @@ record WebRequest(HttpExchange exchange) {
     /**
      * The object in the body. Another site's form cannot send this type.
      *
-     * @throws ConsoleRefusal if it is none
+     * @throws ConsoleRefusal if it is invalid
      */
     private JsonObject object() throws IOException {
         String type = header("Content-Type");
@@ -74,7 +74,7 @@ record WebRequest(HttpExchange exchange) {
         return new ConsoleRefusal(WebReply.BAD_REQUEST, "the request is not a JSON object");
     }
 
-    /** What the address says after the question mark. */
+    /** Returns the arguments in the query string. */
     PageArguments query() {
         String query = exchange.getRequestURI().getRawQuery();
         Map<String, String> values = new HashMap<>();
@@ -94,7 +94,7 @@ record WebRequest(HttpExchange exchange) {
     /**
      * The members of the object in the body that are no objects themselves.
      *
-     * @throws ConsoleRefusal if it is none
+     * @throws ConsoleRefusal if it is invalid
      */
     PageArguments arguments() throws IOException {
         return new PageArguments(object().entrySet().stream()

@@ -1,6 +1,7 @@
 /**
- * The web console: HTTP, logins, and pages as data. What a page shows and an action does comes through {@link
- * io.dbfs.console.ConsoleAccount}, which has the code of the commands.
+ * Implements the web console: its HTTP server, logins, and the data and actions of its pages. Start with
+ * {@link ConsoleServer} and {@link ConsoleApi}. {@link TokenLogin} authenticates users, and each query or action then
+ * goes through a {@link ConsoleAccount}, which runs the same code as the commands.
  */
 @NullMarked
 package io.dbfs.console;
