@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class Background {
     private static final String MARK = "DBFS_IN_BACKGROUND";
-    /** The command's, which this package may not depend on. */
+    /** The class is given by name because this package must not depend on it. */
     private static final String MAIN_CLASS = "io.dbfs.cli.Dbfs";
 
     /** The last line of output from a process that is ready. It is not printed. */
@@ -38,7 +38,7 @@ public final class Background {
      *
      * @param errors file for its standard error
      * @return its process id
-     * @throws CommandFailure with its error message if it ends before it is ready
+     * @throws CommandFailure with its error message if it exits before it is ready
      */
     public static long start(List<String> arguments, Path errors, PrintWriter out) throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid"));

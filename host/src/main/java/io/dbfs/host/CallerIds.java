@@ -10,12 +10,15 @@ import java.util.Set;
 
 /** The user and groups of this process, as gateways expect them: {@code uid:gid[,gid...]}. */
 public final class CallerIds {
-    /** Real, effective, saved, and that of filesystems. */
+    /** The IDs are listed in the order real, effective, saved and filesystem. */
     private static final int EFFECTIVE = 1;
 
     private CallerIds() {}
 
-    /** Those of this process. It reads a file, because loading a native library would take longer than most commands do. */
+    /**
+     * Returns the IDs of this process. It reads a file, because loading a native library would take longer than most
+     * commands do.
+     */
     public static String ofProcess() throws IOException {
         return of(Files.readAllLines(Path.of("/proc/self/status")));
     }

@@ -17,7 +17,7 @@ public final class FileUsers {
 
     private FileUsers() {}
 
-    /** All of them. */
+    /** Returns all processes that use the path. */
     public static List<ProcessHandle> find(Path path) {
         return ProcessHandle.allProcesses()
                 .filter(process -> uses(PROC.resolve(Long.toString(process.pid())), path))
@@ -45,7 +45,7 @@ public final class FileUsers {
             }
             return false;
         } catch (IOException | java.nio.file.DirectoryIteratorException e) {
-            // Another user's process, or it has just ended.
+            // The process belongs to another user or has just exited.
             return false;
         }
     }

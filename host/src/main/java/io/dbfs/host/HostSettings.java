@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What the commands of a host or user need to find a system: {@code client.yaml}. */
+/** The settings in {@code client.yaml}, with which the commands of a host or user find a system. */
 public final class HostSettings {
-    /** The host's file, for everybody. */
+    /** The file that applies to all users of the host. */
     public static final Path FILE = Path.of("/etc/dbfs/client.yaml");
 
     private static final Setting<Optional<List<String>>> SUPERNODES = Setting.of(

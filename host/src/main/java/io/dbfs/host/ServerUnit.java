@@ -50,7 +50,7 @@ public record ServerUnit(String name) {
     }
 
     /**
-     * Starts it, now and after each start of the host.
+     * Starts the unit now and at every boot.
      *
      * @throws CommandFailure with the reason
      */
@@ -58,7 +58,7 @@ public record ServerUnit(String name) {
         Systemd.OF_HOST.enable(name);
     }
 
-    /** Stops it for good, as {@link #enable}. */
+    /** Stops and disables the unit. Fails like {@link #enable}. */
     public void disable() throws IOException {
         Systemd.OF_HOST.control("disable", "--now", name);
     }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Stops a daemon by unmounting, after which it writes back and exits, and waits for its end. */
+/** Unmounts a filesystem, and waits until its daemon has flushed its changes and exited. */
 public final class Stopper {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
 
@@ -117,7 +117,7 @@ public final class Stopper {
     }
 
     /**
-     * A daemon that ends can only log what it loses, while one that goes on keeps its journal until the servers are back.
+     * A daemon that exits can only log what it loses, while a running one keeps its journal until the servers are back.
      *
      * @throws CommandFailure unless the mount's changes are durable within 20 s
      */
@@ -145,7 +145,7 @@ public final class Stopper {
             sync.get(SYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
-            // Who may not read the root may still unmount it.
+            // A user who cannot read the root may still unmount it.
             return e.getCause() instanceof AccessDeniedException;
         } catch (TimeoutException e) {
             throw unsynced(located, "the servers have not responded for " + SYNC_TIMEOUT.toSeconds() + " s");
@@ -171,9 +171,9 @@ public final class Stopper {
     }
 
     /**
-     * Ends a daemon, and waits until it has written back.
+     * Stops a daemon, and waits until it has flushed its changes.
      *
-     * @param hint continues the message if it does not end
+     * @param hint appended to the error message if the daemon does not exit
      */
     public static void end(ProcessHandle process, String hint) {
         RunningProcess ending = RunningProcess.of(process);

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Lets people name a file of the system as they see it: below a mount of this host, by a path from the current directory too. The result
- * is the path from the root of the system. Every other text stays as it is.
+ * Translates an absolute or relative path inside a local mount to the path from the root of the system. Any other text
+ * is left unchanged.
  */
 public final class SystemPath {
 

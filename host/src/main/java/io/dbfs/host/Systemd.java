@@ -16,7 +16,7 @@ public record Systemd(Runner programs, InstantSource clock) {
     private static final String ERROR_PREFIX = "dbfs: ";
     private static final int JOURNAL_LINES_MAX = 50;
 
-    /** Runs a program to its end. */
+    /** Runs a program and waits for it to exit. */
     public interface Runner {
         Programs.Result run(String... command) throws IOException;
     }

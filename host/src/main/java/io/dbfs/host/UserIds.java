@@ -14,11 +14,11 @@ public final class UserIds {
      * @param option for the message if there is none
      */
     public static int of(String option, String user) throws IOException {
-        // Java does not tell ids, and users may come from elsewhere than /etc/passwd.
+        // Java does not expose IDs, and users may be defined outside /etc/passwd.
         return isNumber(user) ? parse(option, "user", user, user) : find(option, "user", user, "id", "-u", "--", user);
     }
 
-    /** The same for a group. */
+    /** Returns the ID of a group that is given by name or ID. */
     public static int ofGroup(String option, String group) throws IOException {
         return isNumber(group)
                 ? parse(option, "group", group, group)

@@ -1,4 +1,6 @@
-/** Computes the memory limits of a server's JVM before the launcher starts it. */
+/**
+ * Computes the memory limits of a server's JVM before the launcher starts it. Start with {@link JvmMemory}.
+ */
 @NullMarked
 package io.dbfs.host.memory;
 
