@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public final class DefaultData {
     private DefaultData() {}
 
-    /** For this user; {@code $DBFS_DATA} takes precedence. */
+    /** Returns this user's directory; {@code $DBFS_DATA} takes precedence. */
     public static Path directory() {
         String chosen = System.getenv("DBFS_DATA");
         if (chosen != null && !chosen.isEmpty()) {

@@ -251,7 +251,7 @@ public final class NodeSettings {
                 S3Settings.read(settings, settings.get(ADDRESS).api());
     }
 
-    /** A node that is missing from its own list of members would wait for ever for the cluster to form. */
+    /** A node that is missing from its own list of members would wait forever for the cluster to form. */
     private static void requireOneOfMembers(Settings settings) {
         ServerAddress address = settings.get(ADDRESS);
         List<ServerAddress> members = settings.get(MEMBERS).orElse(List.of());

@@ -70,7 +70,7 @@ public record ServerFile(Role role, Path path) {
         return SupernodeSettings.key(path, requireCertificates());
     }
 
-    /** Returns a way to the supernode, which the caller closes. */
+    /** Returns a connection to the supernode, which the caller closes. */
     public SupernodeLink link() {
         return new SupernodeLink(
                 requireCertificates(),

@@ -46,7 +46,7 @@ final class ServerSecurity implements AutoCloseable {
                         RunningS3.bind(config.get(), gateway, directory.orElseThrow(), openEmbeddedGateway(), audit));
     }
 
-    /** Where a role's certificate is; empty without certificates. */
+    /** Returns the directory of a role's certificate; empty without certificates. */
     Optional<Path> of(Role role) {
         return directory.map(present -> present.of(role));
     }

@@ -76,7 +76,7 @@ public final class Servers {
     }
 
     /**
-     * Where a server of this file listens.
+     * Returns the listening address in a server's file.
      *
      * @throws io.dbfs.common.config.ConfigException naming the problem
      */
@@ -263,7 +263,7 @@ public final class Servers {
         private final Closeable endpoint;
 
         /**
-         * Starts to serve them.
+         * Starts the metrics endpoint.
          *
          * @param schema of the server's role
          */
@@ -273,7 +273,7 @@ public final class Servers {
                     MetricsEndpoint.start(schema.read(file).get(MetricsEndpoint.SETTING), security.open(role), metrics);
         }
 
-        /** What a part of the process registers, which has this role. */
+        /** Returns the metrics registry for the part of the process that has this role. */
         Metrics of(Role role) {
             return metrics.with(ROLE, role.text());
         }

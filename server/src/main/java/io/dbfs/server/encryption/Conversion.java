@@ -58,7 +58,7 @@ public final class Conversion {
             return Optional.empty();
         }
         DataDirectory.requireOwn(data);
-        // Chunks are the only part that can be elsewhere, and a walk through all of them would take too long.
+        // Chunks are the only part that can be elsewhere, and a scan of all of them would take too long.
         for (Path entry : entries(data)) {
             if (Files.isSymbolicLink(entry) || Disks.device(entry) != Disks.device(data)) {
                 return Optional.of(entry

@@ -6,7 +6,7 @@ import io.dbfs.proto.ReportDirectoryRequest;
 import java.io.IOException;
 import java.util.List;
 
-/** Where the wrapping key of a data directory is kept. */
+/** Stores and supplies the wrapping key of a data directory. */
 public interface KeyCustody {
     /**
      * Returns the wrapping keys, the current one first.

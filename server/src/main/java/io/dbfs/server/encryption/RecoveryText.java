@@ -11,7 +11,7 @@ import java.io.PrintWriter;
 
 /** Shows and reads recovery keys. */
 public final class RecoveryText {
-    /** What a user must know after existing data has been encrypted. */
+    /** The warning that is shown after existing data has been encrypted. */
     public static final String OLD_PLAINTEXT =
             "The old plaintext stays in the free space of each disk until it is overwritten, and earlier backups are not encrypted.";
 

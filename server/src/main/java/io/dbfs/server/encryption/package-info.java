@@ -1,4 +1,8 @@
-/** Encryption at rest on one host: data directories, their keys, and the reports to the supernode. */
+/**
+ * Encrypts the data directories of one host, manages their keys and reports their state to the supernode. Start with
+ * {@link ProtectedServer}. {@link Vault} represents an unlocked directory, and {@link KeyCustody} supplies its wrapping
+ * key.
+ */
 @NullMarked
 package io.dbfs.server.encryption;
 
