@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * What a backup has.
+ * Summarizes the contents of a backup.
  *
  * @param files with a name, or open without one; directories are not among them
  * @param bytes in all files, as their sizes say; the backup does not contain them

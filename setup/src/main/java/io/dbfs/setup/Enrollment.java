@@ -39,7 +39,7 @@ public final class Enrollment {
      * Reads a token.
      *
      * @param text the token, or - if it comes from standard input
-     * @throws CommandFailure if it is none
+     * @throws CommandFailure if it is invalid
      */
     public static JoinToken read(String text) {
         try {

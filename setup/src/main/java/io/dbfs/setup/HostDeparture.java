@@ -37,8 +37,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Takes a host out of its system. What can be refused comes first, and the file that says that the host belongs to a system goes
- * last: whatever interrupts this, it can be repeated.
+ * Removes a host from its system. Steps that can be refused run first, and the file that records the membership is
+ * deleted last, so an interrupted run can be repeated.
  */
 public final class HostDeparture {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
@@ -111,7 +111,7 @@ public final class HostDeparture {
         deleteConfiguration(services);
     }
 
-    /** Those of the same system. */
+    /** Returns this host's mounts of the system that it is leaving. */
     private List<Run> mounts() throws IOException {
         return RunDirectory.ofThisUser().all().stream()
                 .filter(run -> run.kind().equals(Run.MOUNT) && !Collections.disjoint(run.supernodes(), supernodes))
@@ -187,7 +187,7 @@ public final class HostDeparture {
         });
     }
 
-    /** Those of these nodes that belong to their clusters. */
+    /** Returns the given nodes that are still members of their clusters. */
     private static List<ClusterNode> listed(AdminClient admin, List<NodeConfig> nodes) {
         return admin.nodes().list().stream()
                 .filter(node -> nodes.stream()
@@ -196,7 +196,7 @@ public final class HostDeparture {
                 .toList();
     }
 
-    /** Has a certificate revoked, and deletes it. */
+    /** Revokes and deletes a certificate. */
     private void revokeAndDelete(Role role, boolean isOut) throws IOException {
         if (certificates.has(role)) {
             boolean unused = agreed(() -> {
@@ -220,7 +220,7 @@ public final class HostDeparture {
         steps.accept("deleted", directory.toString());
     }
 
-    /** Whether the certificate was revoked before: when this was interrupted, or by an administrator. */
+    /** Returns whether the certificate was already revoked, by an interrupted run or by an administrator. */
     private static boolean isRevoked(FsException refusal) {
         return refusal.errno() == Errno.ENOENT
                 || (refusal.getCause() instanceof StatusRuntimeException rpc

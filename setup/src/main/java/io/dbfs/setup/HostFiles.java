@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes configuration files that every user can read, and says so. */
+/** Writes world-readable configuration files, and reports each one. */
 final class HostFiles {
     private final PrintWriter out;
 
@@ -15,7 +15,7 @@ final class HostFiles {
         this.out = out;
     }
 
-    /** Writes a file unless there is one: somebody may have changed it. */
+    /** Writes a file unless it exists, because the administrator may have edited it. */
     void write(Path file, String text) throws IOException {
         if (Files.exists(file)) {
             out.println("kept     " + file);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a host has: its services, their addresses and files.
+ * The services of a host, with their addresses and files.
  *
  * @param name the host's, unique in the system
  * @param address host name or IP address where others reach it
@@ -97,7 +97,7 @@ public record HostPlan(String name, String address, int port, Path config, Path 
         return clientText(supernodes, security());
     }
 
-    /** What a host's commands need to find a system. */
+    /** Returns the client configuration with which a host's commands find the system. */
     static String clientText(List<String> supernodes, SecurityDirectory certificates) {
         return """
                 supernodes: %s

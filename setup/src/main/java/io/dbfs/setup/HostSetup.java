@@ -222,7 +222,10 @@ public final class HostSetup {
         }
     }
 
-    /** The new process asks for itself: its certificate allows that, and this host may have none of an administrator. */
+    /**
+     * Uses the certificate of the new process, which permits this call, because the host may have no administrator
+     * certificate.
+     */
     private void addSupernode(List<String> supernodes) throws IOException {
         String address = SupernodeSettings.read(plan.supernodeFile()).self().apiAddress();
         try (AdminClient admin =

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecurityMigration {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** Of further hosts with a supernode process. */
+    /** The roles of further hosts with a supernode process. */
     private static final List<Role> OTHER_ROLES = List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY, Role.MOUNT);
 
     private static final String KEY = SecurityDirectory.SETTING.key() + ": ";
@@ -97,7 +97,7 @@ public final class SecurityMigration {
                 .orElse("the process of " + service.path());
     }
 
-    /** Begins the authority, unless that was done; returns the addresses of all supernode processes. */
+    /** Creates the CA unless it exists; returns the addresses of all supernode processes. */
     private List<String> begin(List<ServiceFile> services, SecurityDirectory certificates) throws IOException {
         ServiceFile supernode = services.stream()
                 .filter(service -> service.isOf(Role.SUPERNODE))

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** The configuration file of a service. */
 record ServiceFile(String role, Path path) {
     /**
-     * Those in a directory, by name.
+     * Returns the service files in a directory, sorted by name.
      *
      * @throws io.dbfs.common.config.ConfigException if one is not valid
      */
@@ -58,7 +58,7 @@ record ServiceFile(String role, Path path) {
         return schema().orElseThrow().read(path).get(SecurityDirectory.SETTING);
     }
 
-    /** Where its data is; empty for one that stores none. */
+    /** Returns the data directory, or empty if the service stores no data. */
     Optional<Path> data() {
         return isOf(Role.SUPERNODE) || isOf(Role.NODE) ? Optional.of(Servers.data(role, path)) : Optional.empty();
     }
@@ -80,7 +80,7 @@ record ServiceFile(String role, Path path) {
         }
     }
 
-    /** Ends its process, whether systemd runs it or somebody has started it. */
+    /** Stops the service's process, whether it was started by systemd or manually. */
     void stop() throws IOException {
         Optional<ServerUnit> unit = unit();
         if (unit.isPresent()) {

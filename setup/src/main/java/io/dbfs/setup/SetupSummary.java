@@ -19,7 +19,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends {@code dbfs init} and {@code dbfs join}: says what the system survives, and how to add hosts. */
+/**
+ * Prints the summary of {@code dbfs init} and {@code dbfs join}: which failures the system tolerates, and how to add
+ * hosts.
+ */
 record SetupSummary(AdminClient admin, PrintWriter out) {
     /** The number of hosts that run a supernode process without being asked to. */
     private static final int SUPERNODE_HOSTS = 3;

@@ -89,7 +89,7 @@ final class BenchWorkloads {
         }
     }
 
-    /** Past the page cache where the filesystem allows it. */
+    /** Reads the file, bypassing the page cache if the filesystem allows it. */
     private void read(Path large) throws IOException {
         FileChannel direct = DirectIo.open(large, StandardOpenOption.READ).orElse(null);
         try (FileChannel file = direct == null ? FileChannel.open(large, StandardOpenOption.READ) : direct) {

@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /** Text files without secrets, in a directory that only this user can read, to be packed into one archive. Not thread-safe. */
 public final class Bundle implements AutoCloseable {
-    /** Of each file: its end. */
+    /** Only this many bytes from the end of each file are included. */
     private static final int TAIL_BYTES = 2 << 20;
 
     private final Path parent;
@@ -31,7 +31,7 @@ public final class Bundle implements AutoCloseable {
         Files.writeString(file, SecretFilter.filter(text));
     }
 
-    /** Adds the end of a text file. What cannot be read has a note in its place. */
+    /** Adds the end of a text file. An unreadable file is replaced by a note. */
     void addFile(String name, Path source) throws IOException {
         String text;
         try (RandomAccessFile file = new RandomAccessFile(source.toFile(), "r")) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record ConfiguredServer(String name, ServerAddress address, Path data) {
     private static final String EVERYWHERE = "0.0.0.0:";
 
-    /** What {@code dbfs init} would make on a host that has nothing yet. */
+    /** The servers that {@code dbfs init} would create on a new host. */
     static final List<ConfiguredServer> USUAL = List.of(
             new ConfiguredServer(
                     "a supernode",
@@ -30,7 +30,7 @@ record ConfiguredServer(String name, ServerAddress address, Path data) {
                     "a node", new ServerAddress(EVERYWHERE + 7500, EVERYWHERE + 7501), Path.of("/var/lib/dbfs/disk1")));
 
     /**
-     * The servers in a directory's files. Files of mounts and gateways are passed over.
+     * The servers in a directory's files. Files of mounts and gateways are skipped.
      *
      * @param wrong receives a diagnosis for each file that cannot be used
      */

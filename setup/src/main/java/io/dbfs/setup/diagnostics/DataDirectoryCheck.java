@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/** Free space and fsync latency of a data directory, or of where it will be. */
+/** Checks the free space and fsync latency of an existing or planned data directory. */
 final class DataDirectoryCheck {
     private static final int SYNCS = 25;
     private static final int RECORD_BYTES = 4096;

@@ -7,7 +7,7 @@ import io.dbfs.admin.status.Verdict;
  *
  * @param subject such as {@code port 7400}
  * @param detail what was found
- * @param remedy what to do; empty if nothing is
+ * @param remedy what to do; empty if no action is needed
  */
 public record Diagnosis(String subject, Verdict verdict, String detail, String remedy) {
     static Diagnosis ok(String subject, String detail) {

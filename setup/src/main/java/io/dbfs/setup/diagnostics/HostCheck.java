@@ -18,14 +18,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What every host needs, whether it stores, mounts or both. */
+/** Checks the requirements that apply to both storage hosts and client hosts. */
 final class HostCheck {
     private static final long MEMORY_LOW_BYTES = 1L << 30;
     private static final long DESCRIPTORS_MIN = 65_536;
     private static final long BYTES_PER_KILOBYTE = 1024;
     private static final String ENABLED_UNITS = "etc/systemd/system/multi-user.target.wants";
 
-    /** The first with FUSE 7.31. */
+    /** The first kernel version with FUSE 7.31. */
     private static final int KERNEL_MAJOR = 5;
 
     private static final int KERNEL_MINOR = 4;

@@ -31,7 +31,7 @@ public record HostEvidence(Path config, @Nullable Path logs) {
         addLogs(bundle);
     }
 
-    /** The files of the directory itself: those below are certificates and keys. */
+    /** Skips subdirectories, which contain certificates and keys. */
     private void addConfiguration(Bundle bundle) throws IOException {
         for (Path yaml : files(config, ".yaml")) {
             bundle.addFile("config/" + yaml.getFileName(), yaml);

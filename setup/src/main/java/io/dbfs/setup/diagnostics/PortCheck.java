@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Whether a server's ports are free, or its own. */
+/** Checks that a server's ports are free or used by that server. */
 final class PortCheck {
     private final Predicate<String> answers;
 
@@ -44,7 +44,7 @@ final class PortCheck {
 
     private static boolean isFree(HostPort address) {
         try (ServerSocket socket = new ServerSocket()) {
-            // As servers do: connections of a process that has just ended do not count.
+            // As servers do: connections of a process that has just exited do not count.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(address.host(), address.port()));
             return true;

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Removes secrets from text: keys, passwords, tokens. It rather removes too much. */
+/** Removes secrets from text: keys, passwords, tokens. It errs on the side of removing too much. */
 final class SecretFilter {
     private static final String REMOVED = "[removed]";
     private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----");
     private static final Pattern KEY_END = Pattern.compile("-----END [A-Z0-9 ]*PRIVATE KEY-----");
     private static final Pattern ENCODED = Pattern.compile("\\s*[A-Za-z0-9+/]+={0,2}\\s*");
 
-    /** In one line; the first group of a match stays. */
+    /** Each pattern matches within one line. The first group of a match is kept. */
     private static final List<Pattern> SECRETS = List.of(
             Pattern.compile("()-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----.*"),
             Pattern.compile("^(\\s*)[A-Za-z0-9+/]{40,}={0,2}$"),

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Whether this host reaches the system that it belongs to, and the releases of that. */
+/** Checks that this host can reach its system, and which releases that system runs. */
 final class SystemCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

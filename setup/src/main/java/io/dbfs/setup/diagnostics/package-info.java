@@ -1,4 +1,7 @@
-/** Checks whether this host can run and mount DBFS. */
+/**
+ * Checks whether this host can run and mount DBFS, and collects diagnostic data. Start with {@link Doctor}.
+ * {@link Bundle} builds support bundles, and {@link DirectoryBenchmark} measures a directory.
+ */
 @NullMarked
 package io.dbfs.setup.diagnostics;
 
