@@ -6,11 +6,14 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.OptionalLong;
 
-/** Bounds how often an upload or download begins again. Used by one thread. */
+/** Limits the retries of an upload or download. Used by one thread. */
 final class Attempts {
-    /** Attempts without a byte more that arrives, once the time to look for a gateway is over. */
+    /** The maximum number of attempts without progress, once the timeout for finding a gateway has elapsed. */
     private static final int STALLED_ATTEMPTS_MAX = 10;
-    /** Refusals by full gateways in a row; they say when to come back, usually after a second. */
+    /**
+     * The maximum number of consecutive refusals by overloaded gateways. Each specifies a retry delay, usually one
+     * second.
+     */
     private static final int REFUSALS_MAX = 600;
 
     private final Gateways gateways;
@@ -23,7 +26,7 @@ final class Attempts {
         progressNanos = gateways.nanoTime();
     }
 
-    /** Something was copied. */
+    /** Records that the transfer has made progress. */
     void progressed() {
         stalledAttempts = 0;
         refusals = 0;
@@ -45,7 +48,7 @@ final class Attempts {
         gateways.failOverFrom(gateway, retryMillis.orElse(Gateways.PAUSE_MILLIS));
     }
 
-    /** The same for an attempt at the same gateway, at once. */
+    /** Prepares an immediate retry at the same gateway, or throws the failure if no attempts remain. */
     void repeated(StatusRuntimeException failure) {
         if (++stalledAttempts > STALLED_ATTEMPTS_MAX
                 && gateways.nanoTime() - progressNanos > gateways.timeout().toNanos()) {
@@ -53,7 +56,10 @@ final class Attempts {
         }
     }
 
-    /** Whether a call failed because its gateway was lost or is full. One that stops cancels the calls that it cannot finish. */
+    /**
+     * Whether a call failed because its gateway was lost or is overloaded. A stopping gateway cancels the calls that it
+     * cannot finish.
+     */
     static boolean isLost(StatusRuntimeException failure) {
         Status.Code code = failure.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE

@@ -5,7 +5,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.grpc.Metadata;
 import javax.net.ssl.SSLException;
 
-/** Who calls gateways, and how it proves that. Immutable. */
+/** The identity and credentials with which a client calls gateways. Immutable. */
 public final class ClientAccess {
     private final Metadata headers = new Metadata();
     private final TransportSecurity security;
@@ -16,9 +16,9 @@ public final class ClientAccess {
     }
 
     /**
-     * For a host that belongs to the system, or for a system that does not encrypt.
+     * Returns access for a host that belongs to the system, or for a system that does not encrypt.
      *
-     * @param user "uid:gid[,gid...]"; counts for mounts alone where connections are encrypted
+     * @param user "uid:gid[,gid...]"; with TLS, it applies only to the certificates of mounts
      * @param security with the host's certificate, or none
      */
     public static ClientAccess of(String user, TransportSecurity security) {
@@ -26,10 +26,11 @@ public final class ClientAccess {
     }
 
     /**
-     * For any host. The token is sent to gateways of its own system alone, and encrypted.
+     * Returns access by token, which works on any host. The token is sent only over TLS, and only to gateways of its
+     * own system.
      *
      * @param text of a user's token, as {@code dbfs user token} prints it
-     * @throws IllegalArgumentException if it is none; the message does not repeat it
+     * @throws IllegalArgumentException if it is invalid; the message does not repeat it
      */
     public static ClientAccess withToken(String text) {
         BearerToken token = BearerToken.parse(text);

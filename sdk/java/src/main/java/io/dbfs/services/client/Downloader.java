@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Receives one file, from another gateway from where it stands when one is lost. Used by one thread. */
+/** Downloads one file, and resumes at another gateway if one fails. Used by one thread. */
 final class Downloader {
     private static final MethodDescriptor<DownloadRequest, DownloadMessage> DOWNLOAD =
             FilesGrpc.getDownloadMethod().toBuilder()
@@ -39,7 +39,7 @@ final class Downloader {
     private long received;
     private @Nullable FileInfo info;
 
-    /** @param length may be more than there is */
+    /** @param length may extend beyond the end of the file */
     record Range(long offset, long length) {}
 
     Downloader(Gateways gateways, FileLocation file, Range range, OutputStream target, TransferProgress progress) {
@@ -88,7 +88,7 @@ final class Downloader {
             }
         } finally {
             call.detach(before);
-            // Where the target has failed the gateway would wait for a reader.
+            // If writing to the target has failed, the gateway would otherwise keep waiting for a reader.
             call.cancel(null);
         }
     }
@@ -120,7 +120,7 @@ final class Downloader {
         }
     }
 
-    /** A download that goes on at another gateway must not mix two versions. */
+    /** A download that resumes at another gateway must not mix two versions. */
     private void requireSame(FileInfo now) {
         if (info != null
                 && (identity(info) != identity(now)

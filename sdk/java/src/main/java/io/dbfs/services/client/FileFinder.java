@@ -5,7 +5,7 @@ import io.dbfs.files.SearchReply;
 import io.dbfs.files.SearchRequest;
 import java.util.function.Predicate;
 
-/** Asks for the replies of a search one after the other, while its consumer wants more. Used by one thread. */
+/** Fetches pages of search results until the consumer stops. Used by one thread. */
 final class FileFinder {
     private final Gateways gateways;
     private final Predicate<FileInfo> consumer;

@@ -38,20 +38,20 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The file services for a Java program. Uploads and downloads go on at another gateway when one dies. Failures are {@link
- * StatusRuntimeException}s as files.proto describes them. Thread-safe; all methods block.
+ * The file services for a Java program. Uploads and downloads resume at another gateway when one fails. Failures are
+ * {@link StatusRuntimeException}s as files.proto describes them. Thread-safe; all methods block.
  */
 public final class FilesClient implements AutoCloseable {
-    /** A transfer costs more than sending these again. */
+    /** Up to this size, resending a file costs less than a resumable transfer. */
     private static final long WHOLE_BYTES_MAX = 1 << 20;
 
     private final Gateways gateways;
 
     /**
-     * For a system that does not encrypt.
+     * Creates a client for a system that does not encrypt.
      *
      * @param addresses host:port of gateways, in order of preference
-     * @param user who calls: "uid:gid[,gid...]"
+     * @param user the caller, as "uid:gid[,gid...]"
      * @param timeout how long to look for a gateway that answers
      */
     public FilesClient(List<String> addresses, String user, Duration timeout) {
@@ -59,7 +59,7 @@ public final class FilesClient implements AutoCloseable {
     }
 
     /**
-     * As the other constructor.
+     * Creates a client with a custom message size for a system that does not encrypt.
      *
      * @param messageBytes file data in one message of an upload, 64 KiB to 4 MiB
      */
@@ -67,7 +67,7 @@ public final class FilesClient implements AutoCloseable {
         gateways = new Gateways(addresses, ClientAccess.of(user, TransportSecurity.off()), timeout, messageBytes);
     }
 
-    /** As the other constructors, for any system. */
+    /** Creates a client for a system with or without TLS. */
     public FilesClient(List<String> addresses, ClientAccess access, Duration timeout) {
         gateways = new Gateways(addresses, access, timeout, GatewayProtocol.DEFAULT_MESSAGE_BYTES);
     }
@@ -93,9 +93,9 @@ public final class FilesClient implements AutoCloseable {
     }
 
     /**
-     * Passes everything that a user owns below a directory to {@code entries}, in no useful order.
+     * Passes everything that a user owns below a directory to {@code entries}, in no particular order.
      *
-     * @param uid the user; others than root may give their own alone
+     * @param uid the user; only root may name another user
      */
     public void listOwned(ByteString path, int uid, Consumer<FileInfo> entries) {
         list(ListRequest.newBuilder().setPath(path).setOwner(uid).build(), entries);
@@ -210,22 +210,23 @@ public final class FilesClient implements AutoCloseable {
     }
 
     /**
-     * Passes what happens to files on until {@code consumer} returns false. When the gateway is lost or stops, goes on at another one
-     * after the last reply: none is missing, and none comes twice. Until the first reply has come, a request for what happens from now
-     * on begins anew.
+     * Delivers file changes until {@code consumer} returns false. When the gateway is lost or stops, the watch resumes
+     * at another one after the last reply, without gaps or duplicates. Until the first reply arrives, a request that
+     * starts at the current time is restarted.
      *
-     * @param consumer called by this thread; what it throws ends the call
-     * @throws StatusRuntimeException also if no gateway answers for the client's timeout; the last reply's cursor is good for a later call
+     * @param consumer called by this thread; an exception ends the call
+     * @throws StatusRuntimeException also if no gateway answers for the client's timeout; the last reply's cursor
+     *     remains valid for a later call
      */
     public void watch(WatchRequest request, Predicate<WatchReply> consumer) {
         new Watcher(gateways, request, consumer).run();
     }
 
     /**
-     * Passes the files that a search finds on until {@code consumer} returns false, or there are no more.
+     * Delivers search results until {@code consumer} returns false, or there are no more.
      *
      * @param request its limit is that of one reply of the gateway
-     * @param consumer called by this thread; what it throws ends the search
+     * @param consumer called by this thread; an exception ends the search
      */
     public void search(SearchRequest request, Predicate<FileInfo> consumer) {
         new FileFinder(gateways, consumer).run(request);
@@ -265,7 +266,7 @@ public final class FilesClient implements AutoCloseable {
      * @throws IOException if the source cannot be read
      */
     public FileInfo upload(UploadSource source, Destination destination, TransferProgress progress) throws IOException {
-        // Where a file must not exist, a repetition would find the first attempt's.
+        // If the file must not exist, a retry would fail on the file that the first attempt created.
         if (destination.hasSize() && destination.getSize() <= WHOLE_BYTES_MAX && !destination.getNoReplace()) {
             return Uploader.sendWhole(gateways, source, destination, progress);
         }
@@ -307,7 +308,7 @@ public final class FilesClient implements AutoCloseable {
         return gateways.call(stub -> stub.beginTransfer(request));
     }
 
-    /** How far a transfer is. */
+    /** Returns the progress of a transfer. */
     public Transfer transfer(String id) {
         TransferRequest request = TransferRequest.newBuilder().setId(id).build();
         return gateways.call(stub -> stub.transferStatus(request));
@@ -318,7 +319,7 @@ public final class FilesClient implements AutoCloseable {
      *
      * @param offset of the part
      * @param last completes the file
-     * @throws IOException if the transfer stands before or after this part; see {@link #transfer}
+     * @throws IOException if the transfer's offset is before or after this part; see {@link #transfer}
      */
     public void sendPart(String id, long offset, byte[] part, boolean last) throws IOException {
         UploadSource source = from -> {
@@ -328,7 +329,7 @@ public final class FilesClient implements AutoCloseable {
             int skipped = (int) (from - offset);
             return new ByteArrayInputStream(part, skipped, part.length - skipped);
         };
-        // As a rule the gateway that got the last part.
+        // This is usually the gateway that received the previous part.
         FileInfo unused = new Uploader(gateways, source, transfer(id), gateways.address(), copied -> {}, !last).run();
     }
 

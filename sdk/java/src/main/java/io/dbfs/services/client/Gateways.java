@@ -21,7 +21,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Connections to gateways. A call goes to the one that answered last, and on to the others while none answers. Thread-safe. */
+/**
+ * Manages the connections to gateways. A call goes to the gateway that responded last, and fails over to the others.
+ * Thread-safe.
+ */
 final class Gateways implements AutoCloseable {
     static final long PAUSE_MILLIS = 200;
     private static final long KEEPALIVE_SECONDS = 10;
@@ -74,7 +77,7 @@ final class Gateways implements AutoCloseable {
         return call.apply(withDeadline(FilesGrpc.newBlockingStub(channel(gateway))));
     }
 
-    /** For a download from this gateway. */
+    /** Returns a stub for a download from this gateway. */
     FilesGrpc.FilesBlockingStub stream(String gateway) {
         return FilesGrpc.newBlockingStub(channel(gateway));
     }
@@ -88,7 +91,7 @@ final class Gateways implements AutoCloseable {
         return timeout;
     }
 
-    /** Turns to a gateway that answers, for a call that must not be repeated. */
+    /** Selects a responsive gateway for a call that must not be repeated. */
     void findAnswering() {
         FileInfo unused = call(stub -> stub.stat(
                 StatRequest.newBuilder().setPath(ByteString.copyFromUtf8("/")).build()));
@@ -127,7 +130,7 @@ final class Gateways implements AutoCloseable {
         return addresses.get(current);
     }
 
-    /** The next call goes to another gateway; pauses for so long after the last one. */
+    /** Selects another gateway for the next call, and pauses after the last gateway in the list. */
     void failOverFrom(String failed, long pauseMillis) {
         boolean all;
         synchronized (this) {

@@ -10,7 +10,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
 /**
- * Hears when the response headers of a call arrive.
+ * Runs a callback when the response headers of a call arrive.
  *
  * @param arrived must not block
  */

@@ -1,11 +1,11 @@
 package io.dbfs.services.client;
 
-/** Hears how an upload or download goes on, on the thread that copies. */
+/** Receives the progress of an upload or download on the copying thread. */
 @FunctionalInterface
 public interface TransferProgress {
-    /** So many bytes of the file have been copied; fewer than before if some must be copied again. */
+    /** Reports the total number of bytes copied. The number decreases if some must be copied again. */
     void copied(long bytes);
 
-    /** It waits for its turn at a gateway; {@code ahead} requests are served before. */
+    /** Reports that the transfer is queued at a gateway behind {@code ahead} requests. */
     default void waiting(int ahead) {}
 }

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One call that uploads: from when its turn has come, at the pace at which the gateway takes messages. */
+/** One upload call, which waits for admission and then sends data under the gateway's flow control. */
 final class UploadCall implements ClientResponseObserver<UploadMessage, FileInfo> {
     private static final long WAIT_MILLIS = 1000;
 
@@ -23,7 +23,7 @@ final class UploadCall implements ClientResponseObserver<UploadMessage, FileInfo
     private @Nullable ClientCallStreamObserver<UploadMessage> requests;
     private @Nullable FileInfo info;
     private @Nullable Throwable failure;
-    /** Its turn has come. Bytes sent before would lie at the gateway. */
+    /** Whether the gateway has admitted the call. It would have to buffer any bytes sent earlier. */
     private boolean admitted;
 
     private boolean ended;

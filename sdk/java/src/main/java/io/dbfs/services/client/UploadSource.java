@@ -3,7 +3,7 @@ package io.dbfs.services.client;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Where the bytes of an upload come from. */
+/** Supplies the bytes of an upload. */
 @FunctionalInterface
 public interface UploadSource {
     /**

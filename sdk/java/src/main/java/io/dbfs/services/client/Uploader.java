@@ -16,10 +16,10 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one transfer, at another gateway from where it stands when one is lost. Used by one thread. */
+/** Uploads one transfer, and resumes at another gateway if one fails. Used by one thread. */
 final class Uploader {
     private static final Logger LOG = LoggerFactory.getLogger(Uploader.class);
-    /** Times to ask for a transfer whose last call may just have ended. */
+    /** The maximum number of attempts to resume a busy transfer, whose last call may just have ended. */
     private static final int BUSY_MAX = 5;
 
     private final Gateways gateways;
@@ -28,7 +28,7 @@ final class Uploader {
     private final boolean partial;
     private final Attempts attempts;
     private Transfer transfer;
-    /** The gateway that goes on with it; empty: it must be resumed. */
+    /** The gateway that serves the transfer, or empty if the transfer must be resumed. */
     private String at;
     /** A call of this upload has failed, and its gateway may not know. */
     private boolean own;
@@ -176,7 +176,7 @@ final class Uploader {
 
     private void prepareNext(String gateway, StatusRuntimeException failure) {
         if (Overload.retryMillis(failure).isPresent()) {
-            // It stays where it is if there is no other gateway.
+            // The transfer stays at this gateway if there is no other.
             attempts.failed(gateway, failure);
             return;
         }
@@ -200,7 +200,7 @@ final class Uploader {
         }
     }
 
-    /** Asks for the place in the queue while the gateway takes nothing. */
+    /** Reports the queue position while the gateway accepts no data. */
     private void showPlace(String gateway) {
         TransferRequest request =
                 TransferRequest.newBuilder().setId(transfer.getId()).build();
@@ -210,7 +210,7 @@ final class Uploader {
                 progress.waiting(now.getWaiting().getAhead());
             }
         } catch (StatusRuntimeException e) {
-            // If the gateway is lost, so is the upload's call, which says so.
+            // If the gateway has failed, the upload call reports that itself.
             LOG.debug("place of transfer {}: {}", transfer.getId(), e.getMessage());
         }
     }

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Receives what happens to files, from another gateway after the last reply when one is lost. Used by one thread. */
+/** Receives file changes. If a gateway fails, it resumes after the last reply at another one. Used by one thread. */
 final class Watcher {
     private final Gateways gateways;
     private final Predicate<WatchReply> consumer;
@@ -34,7 +34,7 @@ final class Watcher {
                 return;
             }
             if (received) {
-                // However long ago: nothing may have happened since.
+                // Even an old reply counts as progress, because there may have been no changes since.
                 attempts.progressed();
             }
             attempts.failed(gateway, failure.get());

@@ -1,4 +1,6 @@
-/** A client of the file services for Java programs and the command line. */
+/**
+ * Provides the client of the file services for Java programs and the command line. Start with {@link FilesClient}.
+ */
 @NullMarked
 package io.dbfs.services.client;
 
