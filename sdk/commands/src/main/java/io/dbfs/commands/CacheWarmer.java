@@ -38,7 +38,7 @@ public final class CacheWarmer {
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(QUEUE_MAX),
                 DaemonThreads.factory("warmup"),
-                // The walk reads a file itself while enough wait.
+                // If the queue is full, the scanning thread reads the file itself.
                 new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
@@ -82,7 +82,7 @@ public final class CacheWarmer {
                 }
             });
             readers.shutdown();
-            // Without a deadline: it may be a lot, and the user can end it.
+            // There is no deadline, because the tree may be large and the user can interrupt the command.
             while (!readers.awaitTermination(1, TimeUnit.MINUTES)) {
                 step.add(0);
             }

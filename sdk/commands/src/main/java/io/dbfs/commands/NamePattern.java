@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A pattern for names, as in a shell: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}; a backslash takes away the meaning of the next
+ * A pattern for names, as in a shell: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}; a backslash escapes the next
  * character. Names that begin with a dot match only patterns that begin with one.
  */
 public final class NamePattern {

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Bytes that can be read only once, such as a pipe's. The last ones are kept, so that an upload goes on when a gateway is restarted. Used
- * by one thread.
+ * Wraps input that can be read only once, such as a pipe. It keeps the most recent bytes, so that an upload can resume
+ * after a gateway restarts. Used by one thread.
  */
 final class ReplayedInput implements UploadSource {
     private final InputStream input;

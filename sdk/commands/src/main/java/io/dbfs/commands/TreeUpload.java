@@ -164,8 +164,8 @@ public final class TreeUpload {
                         "cannot overwrite non-directory " + target + " with directory " + source.path);
             }
             int mode = status.mode() & DIRECTORY_BITS & ~umask;
-            // Until the directory is complete, its owner must be able to fill it. With -p, nobody else may enter before
-            // it has its group.
+            // Until the directory is complete, its owner must be able to fill it. With -p, it is private until it has
+            // its group.
             FileInfo copy = existing.orElseGet(
                     () -> client.makeDirectory(location, rules.preserves() ? OWNER_BITS : mode | OWNER_BITS));
             int finalMode = existing.isPresent() ? copy.getMode() : (copy.getMode() & ~DIRECTORY_BITS) | mode;

@@ -1,4 +1,7 @@
-/** Copies files and trees between this host and DBFS. */
+/**
+ * Implements the file commands' recursive copies, pattern expansion and cache warming. Start with {@link TreeUpload}
+ * and {@link TreeDownload}, which pass their files to {@link ParallelCopies}.
+ */
 @NullMarked
 package io.dbfs.commands;
 
