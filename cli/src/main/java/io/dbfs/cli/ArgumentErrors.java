@@ -19,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Words the errors of the argument parser like those of the commands, without the parser's own terms. */
+/** Phrases the errors of the argument parser like those of the commands, without the parser's own terms. */
 final class ArgumentErrors {
     private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(int.class, Integer.class, long.class, Long.class);
 

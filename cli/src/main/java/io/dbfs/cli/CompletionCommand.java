@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = "dbfs completion zsh")
 final class CompletionCommand extends BaseCommand {
-    /** Completes the first time as well, when the shell has only just read this file. */
+    /** Also handles the first completion, for which the shell has just loaded this file. */
     private static final String ZSH = """
             #compdef dbfs
             autoload -U +X bashcompinit && bashcompinit
@@ -26,13 +26,13 @@ final class CompletionCommand extends BaseCommand {
             [[ $funcstack[1] != _dbfs ]] || _bash_complete -o default -F _complete_dbfs
             """;
 
-    /** A shell that can complete. */
+    /** A shell for which a completion script can be generated. */
     enum Shell {
         BASH,
         ZSH,
         FISH;
 
-        /** As users write it. */
+        /** Returns the spelling used on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);

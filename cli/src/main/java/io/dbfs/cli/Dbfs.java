@@ -58,7 +58,10 @@ public final class Dbfs extends BaseCommand implements CommandFactory {
         System.exit(commandLineFor(arguments).execute(ByteArguments.restore(arguments)));
     }
 
-    /** Returns a parser for these arguments. It has only the commands that they need, which saves most of its start. */
+    /**
+     * Returns a parser for these arguments. It has only the commands that they need, which saves most of its startup
+     * time.
+     */
     public static CommandLine commandLineFor(String... arguments) {
         String first = arguments.length == 0 ? "" : arguments[0];
         CommandLine line = commandLine(Commands.neededFor(first));

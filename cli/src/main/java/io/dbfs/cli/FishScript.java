@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The completion script for fish, which picocli does not make. */
 final class FishScript {
-    /** The longest known command that the words so far begin with; words behind it are its arguments. */
+    /** Finds the longest known command that is a prefix of the typed words. The remaining words are its arguments. */
     private static final String FUNCTION = """
             function __dbfs_at --description 'whether the words so far are arguments of this command'
                 set -l at dbfs

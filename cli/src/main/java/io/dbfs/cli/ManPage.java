@@ -19,7 +19,7 @@ final class ManPage {
         this.command = command;
     }
 
-    /** Such as {@code dbfs-node-drain}. */
+    /** Returns the page name, such as {@code dbfs-node-drain}. */
     static String name(CommandSpec command) {
         return command.qualifiedName("-");
     }

@@ -1,4 +1,7 @@
-/** The {@code dbfs} command: parses arguments and configuration files, runs the commands, and reports errors in one line. */
+/**
+ * Implements the entry point of the {@code dbfs} command, and generates its help, manual pages and shell completion.
+ * Start with {@link Dbfs}. {@link Commands} lists the commands, which are in the subpackages.
+ */
 @NullMarked
 package io.dbfs.cli;
 

@@ -20,7 +20,7 @@ public final class AlignedTable {
 
     /** Adds a row with one cell for each heading, of which some may be coloured. */
     public void row(Object... cells) {
-        // Not as markup, which names of files may look like.
+        // Cells are not parsed as markup, because file names may look like it.
         rows.add(Arrays.stream(cells)
                 .map(cell -> cell instanceof Ansi.Text text ? text : PLAIN.apply(String.valueOf(cell), List.of()))
                 .toArray(Ansi.Text[]::new));

@@ -6,7 +6,7 @@ import io.dbfs.common.config.Quantities;
 import java.time.Duration;
 
 /**
- * A line on the terminal with how many items or bytes are done, their rate and the time left, once a command takes long.
+ * Shows the completed items or bytes, the rate and the remaining time of a long-running command on the terminal.
  * Thread-safe.
  */
 final class ItemProgress implements Progress.Step {
@@ -25,7 +25,7 @@ final class ItemProgress implements Progress.Step {
 
     /**
      * @param items such as "files"
-     * @param expected how many there are, about; 0: not known
+     * @param expected the approximate total, or 0 if it is unknown
      */
     ItemProgress(String items, long expected, TerminalLine line, TimeSource time) {
         this.items = items;

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 
-/** The rate at which a number of bytes grows, over the last seconds, and the time that the rest takes. Not thread-safe. */
+/** Estimates the throughput of the last few seconds and the remaining time. Not thread-safe. */
 public final class RateWindow {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -24,7 +24,7 @@ public final class RateWindow {
         return samples.getLast().nanos();
     }
 
-    /** Adds a sample: so many bytes were done in all. */
+    /** Adds a sample with the total number of bytes done so far. */
     public void add(long nowNanos, long bytesDone) {
         samples.add(new Sample(nowNanos, bytesDone));
         while (nowNanos - samples.getFirst().nanos() > windowNanos && samples.size() > 2) {
@@ -32,12 +32,15 @@ public final class RateWindow {
         }
     }
 
-    /** Such as {@code 85.2 MiB/s, 0:12:05 left}; without the time while nothing moves, or nothing is left. */
+    /**
+     * Returns a text such as {@code 85.2 MiB/s, 0:12:05 left}. The time is omitted if there is no progress or no work
+     * left.
+     */
     public String describe(long bytesLeft) {
         return Quantities.describeBytes((long) perSecond()) + "/s" + left(bytesLeft);
     }
 
-    /** The same for other things than bytes: {@code 850/s, 0:12:05 left}. */
+    /** Returns a text for items instead of bytes, such as {@code 850/s, 0:12:05 left}. */
     String describeItems(long itemsLeft) {
         return (long) perSecond() + "/s" + left(itemsLeft);
     }

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Help.Ansi;
 
-/** Whether output goes to a terminal, where people read it. */
+/** Detects whether output goes to a terminal. */
 public final class Terminal {
     static final int STANDARD_ERROR = 2;
     private static final int STANDARD_OUTPUT = 1;
@@ -19,12 +19,12 @@ public final class Terminal {
         return isTerminal(STANDARD_INPUT) && isTerminal(STANDARD_ERROR);
     }
 
-    /** Colours where standard output is a terminal, unless NO_COLOR is set; nothing but text elsewhere. */
+    /** Enables colours only if standard output is a terminal and NO_COLOR is not set. */
     public static Ansi colours() {
         return System.getenv("NO_COLOR") == null && hasOutput() ? Ansi.ON : Ansi.OFF;
     }
 
-    /** Whether people read standard output as it comes. */
+    /** Returns whether standard output is a terminal. */
     public static boolean hasOutput() {
         return isTerminal(STANDARD_OUTPUT);
     }

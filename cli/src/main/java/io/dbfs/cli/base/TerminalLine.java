@@ -3,7 +3,7 @@ package io.dbfs.cli.base;
 import java.io.PrintWriter;
 
 /**
- * A line that is written again and again.
+ * A terminal line that is updated in place.
  *
  * @param visible false to print nothing
  */

@@ -1,4 +1,7 @@
-/** The base command and the options that commands share. */
+/**
+ * Provides the options, argument checks and output formatting that commands share. Start with {@link BaseCommand}.
+ * {@link SystemChoice} connects a command to a system, and {@link Output} prints its result.
+ */
 @NullMarked
 package io.dbfs.cli.base;
 

@@ -25,7 +25,9 @@ final class CopyProgress implements CopyListener {
     private final TimeSource time;
     private final RateWindow rate;
     private long filesDone;
-    /** Requests before one of these files' in a gateway's queue; -1: bytes have moved since. */
+    /**
+     * The number of requests ahead of one of these files in a gateway's queue, or -1 if bytes have been copied since.
+     */
     private int ahead = -1;
 
     private long bytesDone;

@@ -14,8 +14,8 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints what a command found: text for people, or one JSON object per line. The component names of these records are the format: they
- * may be added, but not changed or removed. Thread-safe.
+ * Prints what a command found: human-readable text, or one JSON object per line. The component names of these records
+ * are the format: they may be added, but not changed or removed. Thread-safe.
  */
 final class FilePrinter {
     private static final Gson GSON = new GsonBuilder()
@@ -38,7 +38,7 @@ final class FilePrinter {
         return err;
     }
 
-    /** Prints text for people, which includes its final newline or NUL; nothing with {@code --json}. */
+    /** Prints human-readable text, which includes its final newline or NUL; nothing with {@code --json}. */
     void text(Object text) {
         if (!json) {
             out.print(text);
@@ -56,7 +56,7 @@ final class FilePrinter {
         object(ListedTransfer.of(transfer));
     }
 
-    /** Prints as JSON that a file waits behind so many requests of a gateway; nothing without {@code --json}. */
+    /** Prints as JSON that a file waits behind this number of requests at a gateway; nothing without {@code --json}. */
     void waiting(String path, int ahead) {
         object(new WaitingView(path, ahead));
     }
@@ -64,13 +64,13 @@ final class FilePrinter {
     /**
      * Prints a change as JSON; nothing without {@code --json}.
      *
-     * @param cursor goes on after this change
+     * @param cursor resumes after this change
      */
     void change(FileChange change, @Nullable String cursor) {
         object(ListedChange.of(change, cursor));
     }
 
-    /** Whether nobody reads the output any more. */
+    /** Returns whether the reader has closed the output. */
     boolean isBroken() {
         return out.checkError();
     }

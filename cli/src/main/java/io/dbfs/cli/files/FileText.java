@@ -72,7 +72,7 @@ final class FileText {
         return ((bits & 4) != 0 ? "r" : "-") + ((bits & 2) != 0 ? "w" : "-") + last;
     }
 
-    /** In the local time zone, to the minute. */
+    /** Formats a time in the local time zone, to the minute. */
     static String time(long epochNanos) {
         return TIME.format(Instant.EPOCH.plusNanos(epochNanos));
     }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** What all commands of this package share: they connect to a gateway as a token's user or, without one, as this process's. */
+/** The base of the commands that call a gateway, as the user of a token or else as the user of this process. */
 public abstract class FilesCommand extends BaseCommand {
 
     @Mixin

@@ -68,7 +68,7 @@ final class FilesOptions {
         return LocalGateways.select(PathOperands.supernodes(command), timeout());
     }
 
-    /** Who calls: the user of a token or, without one, this process's. */
+    /** Returns the caller's identity: the user of a token, or else the user of this process. */
     ClientAccess access() throws IOException {
         Optional<String> token = token();
         try {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "dbfs find --below /projects --larger 1GiB --sort size --reverse"
         })
 final class FindCommand extends FilesCommand implements PathOperands.Source {
-    /** Of one request. */
+    /** The maximum number of results per request. */
     private static final int PAGE_MAX = 1000;
 
     @Mixin
@@ -64,7 +64,7 @@ final class FindCommand extends FilesCommand implements PathOperands.Source {
         }
     }
 
-    /** Files in one reply, so that one more than are shown come in replies of equal size. */
+    /** Returns a page size that fetches the limit plus one result in equally sized pages. */
     static int page(int limit) {
         long wanted = limit + 1L;
         long replies = (wanted + PAGE_MAX - 1) / PAGE_MAX;

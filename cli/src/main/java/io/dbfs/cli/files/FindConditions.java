@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code dbfs find} searches for, and in which order. */
+/** The search conditions and the sort order of {@code dbfs find}. */
 final class FindConditions {
     @Parameters(
             paramLabel = "TEXT",
@@ -111,7 +111,7 @@ final class FindConditions {
     @Option(names = "--fresh", description = "Wait until the index includes all changes made so far.")
     private boolean fresh;
 
-    /** Fails for what is no size, time or user. */
+    /** Builds the request, and fails if a size, time or user is invalid. */
     SearchRequest.Builder request(Instant now) throws IOException {
         SearchRequest.Builder request = SearchRequest.newBuilder()
                 .setBelow(FilePath.parse(ByteText.encode(below)).toBytes())

@@ -86,7 +86,7 @@ final class WatchCommand extends FilesCommand {
         }
     }
 
-    /** Where {@code dbfs watch} begins. */
+    /** Parses the starting position of {@code dbfs watch}. */
     private static final class WatchStart {
         /** How {@link io.dbfs.files.WatchReply} writes a cursor. */
         private static final Pattern CURSOR = Pattern.compile("A[A-Za-z0-9_-]{15,}");

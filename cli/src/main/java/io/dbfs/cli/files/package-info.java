@@ -1,4 +1,7 @@
-/** Commands for files of a system that is not mounted here: they call gateways. */
+/**
+ * Contains the commands that work on files, most of which call a gateway and need no mount. Start with
+ * {@link FileCommands}, which lists them, and {@link FilesCommand}, which connects them to a gateway.
+ */
 @NullMarked
 package io.dbfs.cli.files;
 

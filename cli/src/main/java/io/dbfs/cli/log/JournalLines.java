@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Puts the level in front of each line, also of those of a stack trace, as systemd's journal reads it (sd-daemon(3)): {@code
- * journalctl -p err} then shows errors alone.
+ * Prefixes each line, including those of stack traces, with its level for the systemd journal (sd-daemon(3)), so that
+ * {@code journalctl -p err} shows only errors.
  */
 public final class JournalLines extends EncoderBase<ILoggingEvent> {
     private static final String ERROR = "<3>";
@@ -23,7 +23,10 @@ public final class JournalLines extends EncoderBase<ILoggingEvent> {
         this.lines = lines;
     }
 
-    /** For an error that is printed to standard error without a logger; empty if that is not the journal. */
+    /**
+     * Returns the prefix for an error that is printed without a logger. It is empty unless standard error is the
+     * journal.
+     */
     public static String errorPrefix() {
         return isStandardError() ? ERROR : "";
     }
@@ -40,7 +43,7 @@ public final class JournalLines extends EncoderBase<ILoggingEvent> {
             Map<String, Object> file = Files.readAttributes(path, "unix:dev,ino");
             return numbers.equals(file.get("dev") + ":" + file.get("ino"));
         } catch (IOException e) {
-            // Closed: nobody reads it.
+            // The descriptor is closed.
             return false;
         }
     }

@@ -38,14 +38,14 @@ public final class Logs {
         CHANNELS.setLevel(java.util.logging.Level.SEVERE);
     }
 
-    /** For short-lived commands: warnings on the console, or everything with --verbose. */
+    /** Configures a short-lived command to log warnings to the console, or everything with --verbose. */
     public static void ofTool(boolean verbose) {
         if (verbose) {
             level(Level.DEBUG);
         }
     }
 
-    /** For a server in the foreground or under systemd: logs to standard error. */
+    /** Configures a server in the foreground or under systemd to log to standard error. */
     public static void ofServer(boolean verbose, LogFormat format) {
         boolean journal = JournalLines.isStandardError();
         if (format == LogFormat.JSON || journal) {

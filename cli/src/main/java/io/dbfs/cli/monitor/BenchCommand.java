@@ -74,7 +74,7 @@ final class BenchCommand extends BaseCommand {
         output.print(results, table(results));
     }
 
-    /** MiB of the large file. */
+    /** Returns the size of the large file in MiB. */
     private int blocks() {
         return Quantities.bytes(size)
                 .map(bytes -> bytes >> 20)

@@ -5,7 +5,7 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
 
-/** Says in a few words what a cluster is in its mirror pair. */
+/** Summarizes the role of a cluster in its mirror pair. */
 public final class MirrorText {
     private MirrorText() {}
 
@@ -30,7 +30,7 @@ public final class MirrorText {
         return "copies " + pair.getPartner() + sync + (pair.hasLag() ? ", " + lag(pair.getLag()) : "");
     }
 
-    /** How far copies are behind. */
+    /** Describes the replication lag. */
     private static String lag(MirrorLag lag) {
         return progress(lag) + (lag.getTrouble().isEmpty() ? "" : "; stopped: " + lag.getTrouble());
     }

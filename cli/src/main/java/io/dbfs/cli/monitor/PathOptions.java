@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** How a command names files that servers know by their inodes. */
+/** Selects whether a command resolves the inode numbers that servers report to paths. */
 final class PathOptions {
     @Option(names = "--paths", description = "Show file paths instead of inode numbers. This scans all directories.")
     private boolean paths;

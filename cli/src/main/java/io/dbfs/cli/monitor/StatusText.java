@@ -223,7 +223,7 @@ public record StatusText(Ansi colours) {
         if (mounts.isEmpty()) {
             return "  none\n";
         }
-        // The last two columns appear only if they say something.
+        // The last two columns appear only if they have values.
         int columns = mounts.stream()
                         .anyMatch(mount -> mount.getRestarts().getCrashes()
                                         + mount.getRestarts().getReloads()
@@ -262,7 +262,7 @@ public record StatusText(Ansi colours) {
             return presence(node);
         }
         String maintenance = "in maintenance until " + TIME.format(Instant.ofEpochMilli(until));
-        // Its silence is expected: neither suspect nor dead.
+        // The node is expected to be unreachable, so it is neither suspect nor dead.
         return node.getHealth() == Health.HEALTHY || node.getStopped()
                 ? presence(node) + ", " + maintenance
                 : maintenance + ", silent for " + node.getSilentMillis() / 1000 + " s";
@@ -283,7 +283,7 @@ public record StatusText(Ansi colours) {
         };
     }
 
-    /** An earlier release tells neither Raft addresses nor votes. */
+    /** An earlier release reports neither Raft addresses nor votes. */
     private static String role(SupernodeStatus supernode) {
         boolean follows = supernode.getVotes() || supernode.getRaftAddress().isEmpty();
         return follows && !supernode.getLeaving() ? role(supernode.getLeads()) : Replicas.role(supernode);

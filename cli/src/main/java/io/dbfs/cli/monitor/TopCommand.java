@@ -38,7 +38,7 @@ final class TopCommand extends BaseCommand {
     /** More would not fit on a screen. */
     private static final int SHOWN_MAX = 20;
 
-    /** What dbfs slow lists as well. */
+    /** The threshold that {@code dbfs slow} also uses. */
     private static final long SLOW_SECONDS = SlowWait.SLOW.toSeconds();
 
     private static final int COUNT_MAX = 1_000_000;
@@ -50,7 +50,7 @@ final class TopCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 
-    /** What a row is about. */
+    /** Selects how activity is grouped into rows. */
     enum Subject {
         MOUNT(ActivityGrouping.BY_MOUNT),
         USER(ActivityGrouping.BY_USER),
@@ -63,7 +63,7 @@ final class TopCommand extends BaseCommand {
             this.grouping = grouping;
         }
 
-        /** As users write it. */
+        /** Returns the spelling used on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);

@@ -1,4 +1,7 @@
-/** Commands that show the state of a system. */
+/**
+ * Contains the commands that show the status, health and activity of a system. Start with {@link MonitoringCommands},
+ * which lists them.
+ */
 @NullMarked
 package io.dbfs.cli.monitor;
 

@@ -1,4 +1,7 @@
-/** Commands for tokens, certificates, users and exports. */
+/**
+ * Contains the commands that manage tokens, certificates, users, exports and encryption. Start with
+ * {@link AccessCommands}, which lists them.
+ */
 @NullMarked
 package io.dbfs.cli.security;
 

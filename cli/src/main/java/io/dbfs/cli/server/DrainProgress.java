@@ -16,7 +16,7 @@ import java.time.Duration;
 /** Follows the drain of a node: bytes left, rate and time left. Not thread-safe. */
 final class DrainProgress {
     private static final Duration WINDOW = Duration.ofSeconds(30);
-    /** A drain that takes longer has stopped for good. */
+    /** A drain that takes longer is considered stuck. */
     private static final Duration TIMEOUT = Duration.ofDays(30);
 
     private final TerminalLine line;
@@ -46,16 +46,16 @@ final class DrainProgress {
     }
 
     /**
-     * Shows how far the drain is; returns whether it is done.
+     * Shows the progress of the drain; returns whether it is done.
      *
-     * @throws CommandFailure if the drain was undone
+     * @throws CommandFailure if the drain was cancelled
      */
     boolean isDone(ListedNode node) {
         if (node.getRecord().getState() != NodeState.LEAVING) {
             throw CommandFailure.failed("the drain of node " + node.getRecord().getName() + " was cancelled");
         }
         long left = node.getChunkBytes();
-        // A leader that has just begun does not know the bytes until the node reports to it.
+        // A new leader does not know the bytes until the node reports to it.
         if (left > 0) {
             bytesBefore = Math.max(bytesBefore, left);
             rate.add(time.monotonicNanos(), bytesBefore - left);

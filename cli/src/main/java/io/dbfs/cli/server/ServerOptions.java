@@ -27,7 +27,7 @@ final class ServerOptions {
     @Option(names = "-c", paramLabel = "FILE", description = "The configuration file of the server.")
     private @Nullable Path file;
 
-    /** Starts a server and returns after it has ended. */
+    /** Starts a server and returns after it has stopped. */
     void serve(Start start, boolean verbose, CommandLine command) throws IOException {
         // Not a required option, because subcommands would inherit it.
         if (file == null) {

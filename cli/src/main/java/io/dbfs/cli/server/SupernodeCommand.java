@@ -130,7 +130,7 @@ final class SupernodeCommand extends BaseCommand {
         return "is now the only member of the supernode" + state + lost;
     }
 
-    /** The argument and the output of commands that change which processes are the supernode. */
+    /** The argument and the output of commands that change the members of the supernode. */
     static final class SupernodeChange {
         @Parameters(index = "0", paramLabel = "HOST:PORT", description = "The API address of the process.")
         private String address;

@@ -1,4 +1,6 @@
-/** Commands that run and manage servers. */
+/**
+ * Contains the commands that run, configure and manage servers. Start with {@link ServerCommands}, which lists them.
+ */
 @NullMarked
 package io.dbfs.cli.server;
 

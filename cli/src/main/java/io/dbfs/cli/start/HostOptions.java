@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Says what this host is called, where others reach it, and where its files are. */
+/** The options for this host's name, advertised address and directories. */
 final class HostOptions {
     @Option(
             names = "--address",

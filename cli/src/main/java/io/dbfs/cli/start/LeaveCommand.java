@@ -66,7 +66,7 @@ final class LeaveCommand extends BaseCommand {
         steps.finish();
     }
 
-    /** What the command has done so far: lines for people at once, or one JSON object for programs at the end. */
+    /** Reports completed steps, either immediately as text or at the end as one JSON object. */
     private static final class Steps {
         private final PrintWriter out;
         private final boolean json;
@@ -78,7 +78,7 @@ final class LeaveCommand extends BaseCommand {
         }
 
         /**
-         * Adds one.
+         * Records a step.
          *
          * @param action a word, such as {@code stopped}
          * @param subject what it was done to

@@ -243,7 +243,7 @@ final class MountCommand extends BaseCommand {
             String status =
                     mount(plan, new MountService(plan, run, lifetime, new Metrics(), keeper), keeper.inherits());
             if (!background) {
-                // Not earlier: the command itself reports why a mount failed.
+                // Logging starts only now, because the command itself reports why a mount failed.
                 Logs.ofServer(verbose(), plan.logs());
             }
             out.println(plan.mountPoint() + ": " + status);

@@ -132,7 +132,7 @@ final class UpCommand extends BaseCommand {
         Path log = data.resolve(LOG);
         PrivateDirectory.prepareFor(log);
         Logs.toFile(log, verbose(), checked.logs());
-        // The previous daemon has the data directory until it has exited.
+        // The previous daemon locks the data directory until it has exited.
         OptionalInt inherited = keeper.inherits() ? OptionalInt.of(keeper.inherit(checked)) : OptionalInt.empty();
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             LocalStorage storage = lifetime.add("data directory", LocalStorage.open(data, encrypt, keyFile, out));

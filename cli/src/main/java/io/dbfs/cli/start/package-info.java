@@ -1,4 +1,7 @@
-/** Commands that create, join and mount a system. */
+/**
+ * Contains the commands that create, join, mount, stop and leave a system. Start with {@link StartCommands}, which
+ * lists them.
+ */
 @NullMarked
 package io.dbfs.cli.start;
 

@@ -22,7 +22,7 @@ final class Confirmation {
     }
 
     /**
-     * Asks whether to go on despite a consequence.
+     * Asks whether to continue despite a consequence.
      *
      * @throws CommandFailure if the answer is not yes, or there is no terminal to ask on
      */

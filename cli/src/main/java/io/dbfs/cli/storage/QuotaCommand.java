@@ -52,7 +52,7 @@ final class QuotaCommand extends BaseCommand {
     private static final String UNLIMITED = "unlimited";
     private static final int OWNERS_MAX = 10_000;
 
-    /** Whose quota is meant, and in which system. */
+    /** Selects the subject of a quota and its system. */
     static final class Subject extends SystemFlags {
         @Parameters(
                 index = "0",

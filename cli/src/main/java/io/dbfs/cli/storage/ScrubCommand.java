@@ -41,7 +41,7 @@ final class ScrubCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 
-    // Picocli would miss a required parameter also where a command stands in its place.
+    // If the parameter were required, picocli would also demand it when a subcommand is given.
     @Parameters(
             index = "0",
             arity = "0..1",

@@ -1,4 +1,7 @@
-/** Commands for clusters, replicas and backups. */
+/**
+ * Contains the commands that manage clusters, replicas, quotas, snapshots and backups. Start with
+ * {@link StorageCommands}, which lists them.
+ */
 @NullMarked
 package io.dbfs.cli.storage;
 
