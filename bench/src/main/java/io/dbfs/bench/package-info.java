@@ -1,7 +1,6 @@
 /**
- * The driver behind {@code scripts/bench}, which runs the same workloads on several filesystems in turn. Start with
- * {@link io.dbfs.bench.Experiment}, which lists what can be measured, and {@link io.dbfs.bench.Comparison}, which takes
- * the samples.
+ * Implements {@code scripts/bench}, which runs the same workloads on several filesystems in turn. Start with
+ * {@link Experiment}, which lists what can be measured, and {@link Comparison}, which takes the samples.
  */
 @NullMarked
 package io.dbfs.bench;

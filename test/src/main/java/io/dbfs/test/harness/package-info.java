@@ -1,4 +1,7 @@
-/** Starts real processes and mounts, for tests and benchmarks. The test sources add faults and fixtures. */
+/**
+ * Starts real server processes and mounts for tests and benchmarks. The test sources add faults and fixtures. Start
+ * with {@link LoopbackSystem}.
+ */
 @NullMarked
 package io.dbfs.test.harness;
 

@@ -1,4 +1,6 @@
-/** Takes a system through years of operation by shifting the clocks of its hosts. */
+/**
+ * Simulates years of operation by shifting the clocks of a system's hosts. Start with {@link AgingIT}.
+ */
 @NullMarked
 package io.dbfs.test.aging;
 

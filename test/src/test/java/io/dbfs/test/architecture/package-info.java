@@ -1,4 +1,6 @@
-/** Rules of the structure that the build holds. */
+/**
+ * Enforces the rules for the structure of the code and the documentation. Start with {@link LayeringTest}.
+ */
 @NullMarked
 package io.dbfs.test.architecture;
 

@@ -1,4 +1,7 @@
-/** Checks that the data and the public interfaces of earlier releases are still supported. */
+/**
+ * Checks that the data and the public interfaces of earlier releases are still supported. Start with
+ * {@link ReleaseDataTest} for stored data, or with {@link DeclaredInterfacesTest} for interfaces.
+ */
 @NullMarked
 package io.dbfs.test.compatibility;
 

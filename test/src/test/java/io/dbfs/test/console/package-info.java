@@ -1,4 +1,6 @@
-/** The web console in a browser. */
+/**
+ * Tests the web console in a real browser. Start with {@link ConsoleBrowserIT}.
+ */
 @NullMarked
 package io.dbfs.test.console;
 

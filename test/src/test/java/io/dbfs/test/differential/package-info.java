@@ -1,4 +1,7 @@
-/** Random sequences of system calls, made on DBFS and on a local filesystem, whose every outcome must be the same. */
+/**
+ * Runs random sequences of system calls on DBFS and on a local filesystem, and requires identical results. Start with
+ * {@link DifferentialTest}.
+ */
 @NullMarked
 package io.dbfs.test.differential;
 

@@ -1,4 +1,7 @@
-/** Histories of concurrent calls, and their check: a replay in the order of the Raft logs that answered them. */
+/**
+ * Records concurrent calls, and checks their results by replaying them in the order of the Raft logs. Start with
+ * {@link HistoryRecorder} and {@link HistoryChecker}. {@link FaultsHistoryIT} runs the check under faults.
+ */
 @NullMarked
 package io.dbfs.test.history;
 

@@ -1,4 +1,7 @@
-/** Real programs on real mounts, and the faults they must not see. */
+/**
+ * Runs real programs on real mounts, with and without faults. Start with {@link ProgramsTest} for normal operation, or
+ * with {@link FaultsIT} for failures.
+ */
 @NullMarked
 package io.dbfs.test.mount;
 

@@ -1,4 +1,6 @@
-/** What operators see of a running system, with the tools that they use. */
+/**
+ * Provides helpers that observe a running system through its Prometheus metrics. Start with {@link PrometheusServer}.
+ */
 @NullMarked
 package io.dbfs.test.operations;
 

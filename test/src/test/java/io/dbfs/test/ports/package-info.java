@@ -1,4 +1,6 @@
-/** What anybody may send to a port. */
+/**
+ * Checks that servers withstand arbitrary input on their ports. Start with {@link HostilePeersTest}.
+ */
 @NullMarked
 package io.dbfs.test.ports;
 

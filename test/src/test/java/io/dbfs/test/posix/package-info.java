@@ -1,4 +1,7 @@
-/** POSIX, call by call and errno by errno, on a local filesystem and on DBFS by each adapter. */
+/**
+ * Checks the results and error numbers of POSIX calls on a local filesystem and on DBFS with each adapter. Start with
+ * {@link PosixTest} and {@link FileSystemUnderTest}.
+ */
 @NullMarked
 package io.dbfs.test.posix;
 

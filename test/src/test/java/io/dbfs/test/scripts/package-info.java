@@ -1,4 +1,6 @@
-/** The scripts that build, test and verify. */
+/**
+ * Tests the scripts that build, test and verify the project. Start with {@link SuiteIT}.
+ */
 @NullMarked
 package io.dbfs.test.scripts;
 

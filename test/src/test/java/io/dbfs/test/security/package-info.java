@@ -1,4 +1,8 @@
-/** Systems with TLS: who is served, and what somebody without a certificate gets. */
+/**
+ * Tests authentication, authorization, encryption and the handling of invalid requests. Start with
+ * {@link SecuredSystemIT}. {@link EncryptionIT} covers encryption at rest, and {@link RandomRequestsTest} covers
+ * invalid input.
+ */
 @NullMarked
 package io.dbfs.test.security;
 

@@ -1,7 +1,7 @@
 /**
- * The thrasher runs a workload, administration and faults at the same time, and compares the result with a model. Start
- * reading at {@link io.dbfs.test.thrasher.Thrasher}. A new feature needs an {@link io.dbfs.test.thrasher.Action}, a
- * command in {@link io.dbfs.test.thrasher.RoutineCommands}, or a step in {@link io.dbfs.test.thrasher.Worker}.
+ * Runs a workload, administrative commands and faults concurrently, and compares the result with a model. Start with
+ * {@link Thrasher}. A new feature needs an {@link Action}, a command in {@link RoutineCommands}, or a step in
+ * {@link Worker}.
  */
 @NullMarked
 package io.dbfs.test.thrasher;

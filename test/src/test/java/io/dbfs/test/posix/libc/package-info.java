@@ -1,4 +1,7 @@
-/** System calls as programs make them, by any user: what the JDK hides is what a POSIX test is about. */
+/**
+ * Makes system calls directly and as any user, because the JDK hides the details that POSIX tests check. Start with
+ * {@link LibC} and {@link User}.
+ */
 @NullMarked
 package io.dbfs.test.posix.libc;
 
