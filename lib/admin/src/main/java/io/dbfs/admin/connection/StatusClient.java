@@ -88,14 +88,14 @@ final class StatusClient {
             Thread.currentThread().interrupt();
         }
         if (replies.isEmpty()) {
-            throw CommandFailure.unavailable(nobody());
+            throw CommandFailure.unavailable(unreachableMessage());
         }
-        Set<String> silent = new LinkedHashSet<>(contacted);
-        silent.removeAll(replies.keySet());
-        return StatusMerge.of(replies, silent);
+        Set<String> withoutReply = new LinkedHashSet<>(contacted);
+        withoutReply.removeAll(replies.keySet());
+        return StatusMerge.of(replies, withoutReply);
     }
 
-    private String nobody() {
+    private String unreachableMessage() {
         String others = contacted.stream()
                 .filter(address -> failure(address) == Status.Code.UNIMPLEMENTED)
                 .collect(Collectors.joining(", "));
