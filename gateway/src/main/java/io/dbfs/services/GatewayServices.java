@@ -65,7 +65,7 @@ public final class GatewayServices implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("gateway-expiry"));
 
     private @Nullable Backend backend;
-    /** Where the connected client registers its metrics. */
+    /** The registry for the metrics of the connected client. */
     private @Nullable Metrics metrics;
 
     private Consumer<Metrics> client = ignored -> {};

@@ -69,7 +69,7 @@ record S3Call(
         return ObjectKey.parse(request().key());
     }
 
-    /** Where the request's object goes, under its conditions. */
+    /** Returns the destination of the request's object, with its preconditions. */
     ObjectTarget target() {
         return new ObjectTarget(bucket(), key(), WriteCondition.of(request()), isPrivate());
     }

@@ -160,7 +160,7 @@ final class Supernode implements AutoCloseable {
         quotas = new QuotaMonitor(state, usage);
         system = new SystemStatus(
                 state, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
-        health = new HealthMonitor(system::snapshot);
+        health = new HealthMonitor(system::healthInputs);
         activity = new SystemActivity(system, leases);
         history = new ActivityRecorder(InstantSource.system());
         reaper = new SessionReaper(state, leases);
@@ -308,7 +308,7 @@ final class Supernode implements AutoCloseable {
     void tick() {
         Leadership leadership = group.leadership();
         if (leadership.leads() || leadership.leaderRaftAddress().isEmpty()) {
-            registry.removeSilent();
+            registry.removeUnreachable();
         } else {
             registry.clear();
         }

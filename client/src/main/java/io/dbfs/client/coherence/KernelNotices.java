@@ -295,7 +295,7 @@ public final class KernelNotices {
                         }
                     });
         } catch (RejectedExecutionException e) {
-            // The kernel's cache entries expire by themselves within a second.
+            // The kernel's cache entries expire within a second anyway.
             LOG.debug("notice to the kernel dropped: queue full or mount closing");
             return CompletableFuture.failedFuture(e);
         }

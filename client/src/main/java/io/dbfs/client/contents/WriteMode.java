@@ -1,6 +1,6 @@
 package io.dbfs.client.contents;
 
-/** Where a write puts its data. */
+/** Selects the offset at which a write stores its data. */
 public enum WriteMode {
     /** The data is written at its offset. */
     POSITIONED,

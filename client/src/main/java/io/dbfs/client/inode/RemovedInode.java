@@ -5,8 +5,9 @@ import io.dbfs.client.model.NameCommand;
 import io.dbfs.common.AttributeChange.TimeChange;
 
 /**
- * A directory, pipe, socket or device without links. The supernode has deleted it, but POSIX lets programs that hold it open, or
- * work in it, go on using it: this mount serves them from its last known attributes. Other mounts cannot reach it.
+ * A directory, pipe, socket or device without links. The supernode has deleted it, but POSIX lets programs keep using
+ * it while it is open or is their working directory. This mount serves it from its last known attributes, and other
+ * mounts cannot reach it.
  */
 final class RemovedInode {
     private RemovedInode() {}

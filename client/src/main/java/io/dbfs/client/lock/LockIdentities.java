@@ -80,7 +80,7 @@ final class LockIdentities {
             return file;
         }
 
-        /** The owner has ended. The future is completed by whoever releases its locks. */
+        /** Records that the owner has ended. The thread that releases its locks completes the future. */
         void ending(CompletableFuture<Void> ending) {
             gone = ending;
         }

@@ -106,7 +106,7 @@ public final class InheritedBatch {
         return writes;
     }
 
-    /** Where the bytes of the log are, by their position. Later extents replace earlier ones. */
+    /** Returns the extents that hold the bytes of the log, by their position. Later extents replace earlier ones. */
     public List<Extent> log() {
         return Stream.concat(segments.stream(), chunks.stream()).toList();
     }

@@ -41,7 +41,7 @@ public final class NodeMonitor {
     private final long suspectNanos;
     private final long deadNanos;
     private final long restartNanos;
-    private final Map<Integer, Watched> nodes = new HashMap<>();
+    private final Map<Integer, Monitored> nodes = new HashMap<>();
 
     /** @param restartTimeout how long after a planned stop a node is declared dead */
     public NodeMonitor(LongSupplier nanoClock, Duration suspectAfter, Duration deadAfter, Duration restartTimeout) {
@@ -59,21 +59,21 @@ public final class NodeMonitor {
 
     /** Replaces the node table. */
     public synchronized void update(Collection<NodeRecord> records) {
-        Map<Integer, Watched> before = new HashMap<>(nodes);
+        Map<Integer, Monitored> before = new HashMap<>(nodes);
         nodes.clear();
         for (NodeRecord node : records) {
-            Watched watched = before.get(node.getNodeId());
+            Monitored watched = before.get(node.getNodeId());
             nodes.put(
                     node.getNodeId(),
                     watched == null
-                            ? new Watched(node, nanoClock.getAsLong())
+                            ? new Monitored(node, nanoClock.getAsLong())
                             : watched.of(node, nanoClock.getAsLong()));
         }
     }
 
     /** Records a heartbeat; false if the node is not in the table. */
     public synchronized boolean onHeartbeat(HeartbeatRequest report) {
-        Watched node = nodes.get(report.getNodeId());
+        Monitored node = nodes.get(report.getNodeId());
         if (node == null) {
             return false;
         }
@@ -104,7 +104,7 @@ public final class NodeMonitor {
     }
 
     private List<Candidate> candidates(boolean withExpected) {
-        List<Watched> eligible = nodes.values().stream()
+        List<Monitored> eligible = nodes.values().stream()
                 .filter(node -> node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY)
                 .toList();
         FilesystemShares shares = shares(eligible, withExpected);
@@ -113,7 +113,7 @@ public final class NodeMonitor {
                 .max()
                 .orElse(0);
         List<Candidate> candidates = new ArrayList<>();
-        for (Watched node : eligible) {
+        for (Monitored node : eligible) {
             // A node without a heartbeat since this leadership began is taken to have as much space as any.
             long free = node.report == null ? Math.max(mostFree, UNKNOWN_FREE_BYTES) : node.freeBytes(shares);
             candidates.add(
@@ -122,7 +122,7 @@ public final class NodeMonitor {
         return candidates;
     }
 
-    private static FilesystemShares shares(Collection<Watched> nodes, boolean withExpected) {
+    private static FilesystemShares shares(Collection<Monitored> nodes, boolean withExpected) {
         FilesystemShares shares = new FilesystemShares();
         nodes.forEach(node -> node.addTo(shares, withExpected));
         return shares;
@@ -132,7 +132,7 @@ public final class NodeMonitor {
     public synchronized FillLevels fillLevels() {
         return new FillLevels(nodes.values().stream()
                 .filter(node -> node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY)
-                .flatMap(Watched::space)
+                .flatMap(Monitored::space)
                 .toList());
     }
 
@@ -173,7 +173,7 @@ public final class NodeMonitor {
 
     /** Charges placed bytes to a node until its reports include them. */
     public synchronized void expect(int nodeId, long bytes) {
-        Watched node = nodes.get(nodeId);
+        Monitored node = nodes.get(nodeId);
         if (node != null) {
             node.expect(bytes, nanoClock.getAsLong());
         }
@@ -195,7 +195,7 @@ public final class NodeMonitor {
     public synchronized List<NodeAddress> addresses(Collection<Integer> ids) {
         List<NodeAddress> addresses = new ArrayList<>(ids.size());
         for (int id : ids) {
-            Watched node = nodes.get(id);
+            Monitored node = nodes.get(id);
             if (node != null) {
                 addresses.add(NodeAddress.newBuilder()
                         .setNodeId(id)
@@ -221,27 +221,27 @@ public final class NodeMonitor {
     }
 
     /** Returns how long each active node has been unreachable. */
-    synchronized List<RepairBrake.Watched> silences() {
+    synchronized List<RepairBrake.Monitored> silences() {
         return nodes.values().stream()
                 .filter(node -> node.record.getState() == NodeState.ACTIVE)
-                .map(node -> new RepairBrake.Watched(node.record.getNodeId(), node.domain.host(), silence(node)))
+                .map(node -> new RepairBrake.Monitored(node.record.getNodeId(), node.domain.host(), silence(node)))
                 .toList();
     }
 
-    private RepairBrake.Silence silence(Watched node) {
+    private RepairBrake.Absence silence(Monitored node) {
         if (node.inMaintenance()) {
-            return RepairBrake.Silence.NONE;
+            return RepairBrake.Absence.NONE;
         }
         if (nanoClock.getAsLong() - node.seenNanos >= restartNanos) {
-            return RepairBrake.Silence.OVERDUE;
+            return RepairBrake.Absence.OVERDUE;
         }
         if (node.record.getStopped()) {
-            return RepairBrake.Silence.NONE;
+            return RepairBrake.Absence.NONE;
         }
         return switch (health(node)) {
-            case DEAD -> RepairBrake.Silence.DEAD;
-            case SUSPECT -> RepairBrake.Silence.SUSPECT;
-            case HEALTHY, HEALTH_UNSPECIFIED, UNRECOGNIZED -> RepairBrake.Silence.NONE;
+            case DEAD -> RepairBrake.Absence.DEAD;
+            case SUSPECT -> RepairBrake.Absence.SUSPECT;
+            case HEALTHY, HEALTH_UNSPECIFIED, UNRECOGNIZED -> RepairBrake.Absence.NONE;
         };
     }
 
@@ -252,7 +252,7 @@ public final class NodeMonitor {
                 .toList();
     }
 
-    private VoterPolicy.Standing standing(Watched node) {
+    private VoterPolicy.Standing standing(Monitored node) {
         Health health = health(node);
         if (node.record.getState() == NodeState.GONE || health == Health.DEAD) {
             return VoterPolicy.Standing.DEAD;
@@ -283,15 +283,15 @@ public final class NodeMonitor {
 
     /** Bytes of a node's chunks, as last reported. */
     public synchronized long storedBytes(int nodeId) {
-        Watched node = nodes.get(nodeId);
+        Monitored node = nodes.get(nodeId);
         return node == null ? 0 : storedBytes(node);
     }
 
-    private static long storedBytes(Watched node) {
+    private static long storedBytes(Monitored node) {
         return node.report == null ? 0 : node.report.getChunkBytes();
     }
 
-    private Health health(@Nullable Watched node) {
+    private Health health(@Nullable Monitored node) {
         if (node == null) {
             return Health.DEAD;
         }
@@ -303,7 +303,7 @@ public final class NodeMonitor {
         return stopped || silence >= suspectNanos ? Health.SUSPECT : Health.HEALTHY;
     }
 
-    private static final class Watched {
+    private static final class Monitored {
         private final SpareCapacity capacity = new SpareCapacity();
         private NodeRecord record;
         private FailureDomain domain;
@@ -315,14 +315,14 @@ public final class NodeMonitor {
         private long rotatedNanos;
         private @Nullable HeartbeatRequest report;
 
-        Watched(NodeRecord record, long nowNanos) {
+        Monitored(NodeRecord record, long nowNanos) {
             this.record = record;
             domain = FailureDomain.of(record);
             seenNanos = nowNanos;
             rotatedNanos = nowNanos;
         }
 
-        Watched of(NodeRecord newRecord, long nowNanos) {
+        Monitored of(NodeRecord newRecord, long nowNanos) {
             if (record.getStopped() && !newRecord.getStopped()) {
                 // It has just rejoined, and its first heartbeat is still to come.
                 seenNanos = nowNanos;

@@ -17,7 +17,7 @@ final class RepairBrake {
     private RepairBrake() {}
 
     /** How long a node that is not declared dead has been unreachable. */
-    enum Silence {
+    enum Absence {
         /** The node is reachable, or within the timeout of a planned stop. */
         NONE,
         /** The node has been unreachable for a short time. */
@@ -29,7 +29,7 @@ final class RepairBrake {
     }
 
     /** A node that is not declared dead. */
-    record Watched(int node, String host, Silence silence) {}
+    record Monitored(int node, String host, Absence silence) {}
 
     /**
      * The decision.
@@ -39,17 +39,17 @@ final class RepairBrake {
      */
     record Verdict(Set<Integer> dead, Set<Integer> held) {}
 
-    static Verdict judge(List<Watched> nodes) {
-        List<Watched> silent =
-                nodes.stream().filter(node -> node.silence() != Silence.NONE).toList();
+    static Verdict judge(List<Monitored> nodes) {
+        List<Monitored> silent =
+                nodes.stream().filter(node -> node.silence() != Absence.NONE).toList();
         boolean many = silent.size() > nodes.size() * SHARE
-                && silent.stream().map(Watched::host).distinct().count() > 1;
+                && silent.stream().map(Monitored::host).distinct().count() > 1;
         Set<Integer> dead = new HashSet<>();
         Set<Integer> held = new HashSet<>();
-        for (Watched node : silent) {
-            if (node.silence() == Silence.OVERDUE || (node.silence() == Silence.DEAD && !many)) {
+        for (Monitored node : silent) {
+            if (node.silence() == Absence.OVERDUE || (node.silence() == Absence.DEAD && !many)) {
                 dead.add(node.node());
-            } else if (node.silence() == Silence.DEAD) {
+            } else if (node.silence() == Absence.DEAD) {
                 held.add(node.node());
             }
         }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param supernodes where the supernode is
  * @param background the process closes its bandwidth
  * @param audit notes what administrators change at the node, and whom it refuses
- * @param guests further services for the node's API port
+ * @param hostedServices further services for the node's API port
  * @param failed receives one line with the reason when the process cannot continue
  */
 record NodeParts(
@@ -35,5 +35,5 @@ record NodeParts(
         SupernodeAddresses supernodes,
         BackgroundParts background,
         AuditedCalls audit,
-        HostedServices guests,
+        HostedServices hostedServices,
         Consumer<String> failed) {}

@@ -216,7 +216,7 @@ final class NodeProcess implements AutoCloseable {
         parts.group()
                 .ifPresent(group -> services.add(new PromotionService(parts.self(), group, channels).bindService()));
         leader.ifPresent(present -> services.addAll(present.services()));
-        services.addAll(parts.guests().services());
+        services.addAll(parts.hostedServices().services());
         List<ServerServiceDefinition> guarded = services.stream()
                 .map(service -> parts.audit().record(ServerInterceptors.intercept(service, guard), "contents"))
                 .toList();

@@ -74,19 +74,19 @@ public final class NodeServer implements AutoCloseable {
     /**
      * Starts a node. Returns when it serves; joining the cluster and electing a leader continue in the background.
      *
-     * @param guests further services for its API port
+     * @param hostedServices further services for its API port
      * @param security protects its connections
      * @throws io.dbfs.common.DataDirectoryException if the data directory is in use or belongs to another node; the message is
      *     one line for the user
      * @throws IOException if the disk fails or an address cannot be bound
      */
-    public static NodeServer start(NodeConfig config, HostedServices guests, TransportSecurity security)
+    public static NodeServer start(NodeConfig config, HostedServices hostedServices, TransportSecurity security)
             throws IOException {
         DataDirectory directory =
                 DataDirectory.open(config.dataDirectory(), "node", config.self().cluster());
         JRaftGroups groups = new JRaftGroups(InstantSource.system(), System::nanoTime);
         try {
-            return start(config, guests, security.identified(), directory, groups);
+            return start(config, hostedServices, security.identified(), directory, groups);
         } catch (IOException | RuntimeException failure) {
             groups.close();
             directory.close();
@@ -96,7 +96,7 @@ public final class NodeServer implements AutoCloseable {
 
     private static NodeServer start(
             NodeConfig config,
-            HostedServices guests,
+            HostedServices hostedServices,
             TransportSecurity security,
             DataDirectory directory,
             JRaftGroups groups)
@@ -104,7 +104,7 @@ public final class NodeServer implements AutoCloseable {
         NodeDirectories directories = NodeDirectories.of(config);
         NodeIdentity identity = loadIdentity(directories, security.system());
         SupernodeAddresses supernodes = new SupernodeAddresses(config.self().supernodes());
-        SupernodeFile.keep(supernodes, directory.path(), guests.supernodes());
+        SupernodeFile.keep(supernodes, directory.path(), hostedServices.supernodes());
         FileChunkStore store = FileChunkStore.open(
                 ChunkStoreOptions.of(directories.chunks(), reserveBytes(config)).withDirectIo(config.directIo()));
         // Use the old format until the supernode confirms that a downgrade is no longer possible.
@@ -141,7 +141,7 @@ public final class NodeServer implements AutoCloseable {
                     supernodes,
                     BackgroundParts.of(config.background(), ScrubProgress.load(directory.path())),
                     new AuditedCalls(audit),
-                    guests,
+                    hostedServices,
                     failed::complete));
         } catch (IOException | RuntimeException failure) {
             group.close();

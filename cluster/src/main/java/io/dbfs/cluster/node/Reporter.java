@@ -104,8 +104,8 @@ final class Reporter {
         this.nanoTime = System::nanoTime;
         this.supernodes = supernodes;
         this.acceptance = acceptance;
-        this.transfers = parts.guests().running();
-        this.neighbors = parts.guests().neighbors();
+        this.transfers = parts.hostedServices().running();
+        this.neighbors = parts.hostedServices().neighbors();
         this.capabilityKeys = capabilityKeys;
         this.traffic = traffic;
         this.process = new ProcessProbe(parts.wire().security(), InstantSource.system());

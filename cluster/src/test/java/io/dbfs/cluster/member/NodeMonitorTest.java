@@ -102,10 +102,10 @@ class NodeMonitorTest {
         assertEquals(1, monitor.candidates().size());
         at(599);
         assertEquals(Health.SUSPECT, monitor.health(2));
-        assertEquals(RepairBrake.Silence.NONE, monitor.silences().get(1).silence());
+        assertEquals(RepairBrake.Absence.NONE, monitor.silences().get(1).silence());
         at(600);
         assertEquals(Health.DEAD, monitor.health(2));
-        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(1).silence());
+        assertEquals(RepairBrake.Absence.OVERDUE, monitor.silences().get(1).silence());
     }
 
     @Test
@@ -115,11 +115,11 @@ class NodeMonitorTest {
         assertEquals(Health.HEALTHY, monitor.health(2));
         at(86_400);
         assertEquals(Health.SUSPECT, monitor.health(2));
-        assertEquals(RepairBrake.Silence.NONE, monitor.silences().get(1).silence());
-        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(0).silence());
+        assertEquals(RepairBrake.Absence.NONE, monitor.silences().get(1).silence());
+        assertEquals(RepairBrake.Absence.OVERDUE, monitor.silences().get(0).silence());
         monitor.update(List.of(record(1), record(2)));
         assertEquals(Health.DEAD, monitor.health(2));
-        assertEquals(RepairBrake.Silence.OVERDUE, monitor.silences().get(1).silence());
+        assertEquals(RepairBrake.Absence.OVERDUE, monitor.silences().get(1).silence());
     }
 
     @Test

@@ -1,14 +1,14 @@
 package io.dbfs.cluster.member;
 
-import static io.dbfs.cluster.member.RepairBrake.Silence.DEAD;
-import static io.dbfs.cluster.member.RepairBrake.Silence.NONE;
-import static io.dbfs.cluster.member.RepairBrake.Silence.OVERDUE;
-import static io.dbfs.cluster.member.RepairBrake.Silence.SUSPECT;
+import static io.dbfs.cluster.member.RepairBrake.Absence.DEAD;
+import static io.dbfs.cluster.member.RepairBrake.Absence.NONE;
+import static io.dbfs.cluster.member.RepairBrake.Absence.OVERDUE;
+import static io.dbfs.cluster.member.RepairBrake.Absence.SUSPECT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.cluster.member.RepairBrake.Silence;
+import io.dbfs.cluster.member.RepairBrake.Absence;
+import io.dbfs.cluster.member.RepairBrake.Monitored;
 import io.dbfs.cluster.member.RepairBrake.Verdict;
-import io.dbfs.cluster.member.RepairBrake.Watched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,10 +41,10 @@ class RepairBrakeTest {
         assertEquals(new Verdict(Set.of(), Set.of(1, 2, 3)), judge("abcdef", DEAD, DEAD, DEAD, NONE, NONE, NONE));
     }
 
-    private static Verdict judge(String hosts, Silence... silences) {
-        List<Watched> nodes = new ArrayList<>();
+    private static Verdict judge(String hosts, Absence... silences) {
+        List<Monitored> nodes = new ArrayList<>();
         for (int i = 0; i < silences.length; i++) {
-            nodes.add(new Watched(i + 1, hosts.substring(i, i + 1), silences[i]));
+            nodes.add(new Monitored(i + 1, hosts.substring(i, i + 1), silences[i]));
         }
         return RepairBrake.judge(nodes);
     }

@@ -79,7 +79,7 @@ public final class FileStore {
         return paths;
     }
 
-    /** stat(2) or, without {@code follows}, lstat(2); with tags. */
+    /** Returns the attributes and tags of a path, as stat(2) or lstat(2) would. */
     public FileEntry stat(ServiceUser user, FilePath path, FinalLink finalLink) {
         try (References references = new References(fileSystem)) {
             return describe(user, path, paths.find(user, path, finalLink, references));

@@ -19,7 +19,7 @@ final class StoredFile extends FileAccess {
     private static final int PIECE_BYTES = 1 << 20;
 
     private final FileChannel stored;
-    /** Where in the file the first stored byte belongs; -1: nothing is stored. */
+    /** The file offset of the first stored byte, or -1 if nothing is stored. */
     private long from = -1;
 
     StoredFile(FileAccess file) {

@@ -75,7 +75,7 @@ final class ActivityTotals<K> {
         }
     }
 
-    /** Those with the most operations, at most {@code limit}, the busiest first. */
+    /** Returns at most {@code limit} rows with the most operations, in descending order. */
     List<ActivityRow> busiest(int limit, Function<K, String> name) {
         return sums.entrySet().stream()
                 .sorted(Comparator.comparingDouble((Map.Entry<K, Sum> entry) -> entry.getValue().operations)

@@ -72,7 +72,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
                         "get findings",
                         state.read(names -> GetFindingsReply.newBuilder()
                                 .addAllFindings(monitor.findings())
-                                .setPartial(status.snapshot().isEmpty())
+                                .setPartial(status.healthInputs().isEmpty())
                                 .build()),
                         GetFindingsReply.getDefaultInstance(),
                         client);

@@ -63,7 +63,7 @@ public final class SystemStatus {
     }
 
     /** Returns the inputs of the health checks; empty unless this process leads and all nodes have reported to it. */
-    public Optional<HealthInputs> snapshot() {
+    public Optional<HealthInputs> healthInputs() {
         if (!state.leads()) {
             return Optional.empty();
         }

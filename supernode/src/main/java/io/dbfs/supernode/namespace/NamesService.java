@@ -289,8 +289,8 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     }
 
     /** Whether space will be freed soon: a deleted file is an orphan until no mount holds it open. */
-    private static boolean isReleasing(NamespaceRecord state) {
-        return state.getReleasesPending() > 0 || state.getOrphans() > 0;
+    private static boolean isReleasing(NamespaceRecord namespace) {
+        return namespace.getReleasesPending() > 0 || namespace.getOrphans() > 0;
     }
 
     @Override

@@ -67,7 +67,7 @@ final class ClusterNodes {
      * Removes unreachable nodes that the cluster no longer lists. Without a current list, they are removed after an
      * hour.
      */
-    void removeSilent(long nowNanos) {
+    void removeUnreachable(long nowNanos) {
         boolean lists = !listed.isEmpty() && nowNanos - listedNanos < NodeHealth.FORGOTTEN_NANOS;
         long limit = lists ? NodeHealth.SUSPECT_NANOS : NodeHealth.FORGOTTEN_NANOS;
         nodes.entrySet().removeIf(node -> {

@@ -84,9 +84,9 @@ public final class ClusterRegistry {
     }
 
     /** Removes unreachable nodes that have left their cluster, and clusters that have not reported for an hour. */
-    public synchronized void removeSilent() {
+    public synchronized void removeUnreachable() {
         long now = nanoTime.getAsLong();
-        clusters.values().forEach(nodes -> nodes.removeSilent(now));
+        clusters.values().forEach(nodes -> nodes.removeUnreachable(now));
         clusters.values().removeIf(ClusterNodes::isEmpty);
     }
 

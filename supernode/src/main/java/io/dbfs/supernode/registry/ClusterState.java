@@ -75,7 +75,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
         return leader().filter(node -> node.report().hasFigures())
                 .or(() -> nodes.stream()
                         .filter(node -> node.report().hasFigures())
-                        .min(Comparator.comparingLong(NodeState::silentNanos)));
+                        .min(Comparator.comparingLong(NodeState::unreachableNanos)));
     }
 
     /** Stored and placeable bytes of all nodes that are not dead. */

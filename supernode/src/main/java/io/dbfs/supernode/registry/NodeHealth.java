@@ -12,10 +12,10 @@ final class NodeHealth {
 
     private NodeHealth() {}
 
-    static Health ofSilence(long silentNanos) {
-        if (silentNanos >= DEAD_NANOS) {
+    static Health ofSilence(long unreachableNanos) {
+        if (unreachableNanos >= DEAD_NANOS) {
             return Health.DEAD;
         }
-        return silentNanos >= SUSPECT_NANOS ? Health.SUSPECT : Health.HEALTHY;
+        return unreachableNanos >= SUSPECT_NANOS ? Health.SUSPECT : Health.HEALTHY;
     }
 }

@@ -11,18 +11,18 @@ import java.util.concurrent.TimeUnit;
  * A node's state by its last report.
  *
  * @param reported false for a node that is only in its cluster's list: {@code report} then has only its identity, and
- *     {@code silentNanos} is a lower bound
+ *     {@code unreachableNanos} is a lower bound
  * @param listed what its cluster's list says of it
  * @param shrunkNanos time since its chunks last became fewer, or since its first report
  */
-record NodeState(NodeReport report, long silentNanos, boolean reported, NodeStatus listed, long shrunkNanos) {
+record NodeState(NodeReport report, long unreachableNanos, boolean reported, NodeStatus listed, long shrunkNanos) {
     private static final double LOAD_OF_TRANSFER = 0.02;
 
     Health health() {
-        if (!reported && silentNanos < NodeHealth.SUSPECT_NANOS) {
+        if (!reported && unreachableNanos < NodeHealth.SUSPECT_NANOS) {
             return Health.HEALTH_UNSPECIFIED;
         }
-        return NodeHealth.ofSilence(silentNanos);
+        return NodeHealth.ofSilence(unreachableNanos);
     }
 
     boolean healthy() {
@@ -77,7 +77,7 @@ record NodeState(NodeReport report, long silentNanos, boolean reported, NodeStat
                 .setStopped(report.getStopping())
                 .setReplica(report.getReplica())
                 .setKnownLevel(report.getKnownLevel())
-                .setSilentMillis(TimeUnit.NANOSECONDS.toMillis(silentNanos))
+                .setSilentMillis(TimeUnit.NANOSECONDS.toMillis(unreachableNanos))
                 .setVotes(listed.getVotes())
                 .setDrains(listed.getDrains())
                 .setMaintenanceUntilMillis(listed.getMaintenanceUntilMillis())

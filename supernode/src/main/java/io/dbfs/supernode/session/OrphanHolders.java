@@ -33,7 +33,7 @@ public final class OrphanHolders {
 
     @GuardedBy("this")
     private final OrphanReleases releases = new OrphanReleases();
-    /** Where the next round begins. */
+    /** The position at which the next round starts. */
     @GuardedBy("this")
     private long examinedUpTo;
 

@@ -139,10 +139,10 @@ class ClusterRegistryTest {
     void aNodeSilentForAnHourIsForgotten() {
         registry.onReport(ONE, node(1, false, 0, 100).build());
         pass(Duration.ofMinutes(59));
-        registry.removeSilent();
+        registry.removeUnreachable();
         assertEquals(List.of(Health.DEAD), health());
         pass(Duration.ofMinutes(1));
-        registry.removeSilent();
+        registry.removeUnreachable();
         assertEquals(List.of(), health());
     }
 
@@ -310,10 +310,10 @@ class ClusterRegistryTest {
         pass(Duration.ofHours(2));
         registry.onReport(
                 ONE, leader.toBuilder().addMembers(member(2, Health.DEAD)).build());
-        registry.removeSilent();
+        registry.removeUnreachable();
         assertEquals(List.of(Health.HEALTHY, Health.DEAD), health());
         registry.onReport(ONE, leader);
-        registry.removeSilent();
+        registry.removeUnreachable();
         assertEquals(List.of(Health.HEALTHY), health(), "it was removed");
     }
 

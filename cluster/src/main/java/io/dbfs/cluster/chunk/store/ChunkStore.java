@@ -102,10 +102,11 @@ public interface ChunkStore extends AutoCloseable {
     List<ChunkEntry> following(ChunkId after);
 
     /**
-     * Reads a whole sealed chunk anew, from the disk where that is possible, and verifies every byte stored of it. Fails with EIO if
-     * it is damaged.
+     * Reads a whole sealed chunk again, from the disk if possible, and verifies every stored byte. Fails with EIO if it
+     * is damaged.
      *
-     * @param pace called before each piece is read, with its length in bytes; may block, or end the verification by an exception
+     * @param pace called with the length of each piece before it is read; may block, or abort the verification with an
+     *     exception
      * @return the chunk's length in bytes
      */
     int verify(ChunkId id, IntConsumer pace);
