@@ -100,6 +100,8 @@ final class MirrorCommandsTest {
         expect(1, "dbfs cluster recover main", "fsck");
         assertFalse(run("fsck").out().contains("snapshot delete"));
         awaitOutput("serves its files again", "cluster", "recover", "main");
+        // The mirror counts as an inconsistency until it has compared its files with those of the returned cluster.
+        awaitOutput("inconsistencies remaining: 1", "fsck");
         expect(1, "/file: has lost contents", "fsck", "--repair");
         mount.link(Caller.ROOT, file, InodeId.ROOT, Name.of("link"));
         expect(1, "inconsistencies remaining: 1", "fsck");
