@@ -109,8 +109,9 @@ final class MeasuredSystem implements Side, Closeable {
         // The launcher builds its checkout if necessary, which can take longer than a server may take to start.
         BenchHost.run(script.toString(), "--version");
         servers.forEach(ServerProcess::start);
-        mounts.get(0).start(servers);
+        // A mount gives up if the supernode does not listen soon enough.
         awaitHealthy();
+        mounts.get(0).start(servers);
     }
 
     void awaitHealthy() throws IOException {
