@@ -37,7 +37,7 @@ final class BenchOptions {
 
             Experiments:
             %s
-            Exit status: 0 measured, 1 failed, 2 wrong usage.
+            Exit status: 0 measured, 1 failed, 2 wrong usage, 130 or 143 interrupted.
             """;
     private static final int SUPERNODES = 3;
 
@@ -53,6 +53,7 @@ final class BenchOptions {
 
     /** Throws an {@link IllegalArgumentException} that names the wrong argument and the remedy. */
     BenchOptions(List<String> arguments) {
+        require(!arguments.contains(""), "an argument is empty; give it a value or omit it");
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             read(rest.next(), rest);
         }
@@ -93,7 +94,12 @@ final class BenchOptions {
                         "--baseline: cannot run " + launcher + " (expected: a checkout of DBFS)");
                 baselineLauncher = Optional.of(launcher);
             }
-            case "--rounds", "--megabytes", "--files", "--operations", "--kills", "--supernodes" -> {
+            case "--supernodes" -> {
+                String number = value(option, rest);
+                require(number.matches("[1-5]"), option + ": " + number + " (expected: 1 to 5)");
+                numbers.put(option, Integer.valueOf(number));
+            }
+            case "--rounds", "--megabytes", "--files", "--operations", "--kills" -> {
                 String number = value(option, rest);
                 require(number.matches("[1-9][0-9]{0,7}"), option + ": " + number + " (expected: 1 to 99999999)");
                 numbers.put(option, Integer.valueOf(number));
@@ -113,7 +119,11 @@ final class BenchOptions {
                     mounted.isEmpty() || experiment.runsOnAnyFilesystem(),
                     experiment.id() + " cannot use an existing mount; omit the directory");
         }
-        require(supernodes() <= 5, "--supernodes: " + supernodes() + " (expected: 1 to 5)");
+        // The path appears unquoted in mount options, configuration files and shell commands.
+        require(
+                data.toAbsolutePath().toString().matches("[^\\s,:'\"\\\\]*"),
+                "--data: " + data.toAbsolutePath()
+                        + " (expected: a path without spaces, commas, colons, quotes or backslashes)");
         require(
                 supernodes() >= SUPERNODES || !experiments.contains(Experiment.FAILOVER),
                 "failover needs three supernode processes; omit --supernodes");
@@ -130,8 +140,9 @@ final class BenchOptions {
     }
 
     private static String value(String option, Iterator<String> rest) {
-        require(rest.hasNext(), option + ": the value is missing (see --help)");
-        return rest.next();
+        String value = rest.hasNext() ? rest.next() : "";
+        require(!value.isEmpty() && !value.startsWith("--"), option + ": the value is missing (see --help)");
+        return value;
     }
 
     private static Path writableDirectory(Path path) {

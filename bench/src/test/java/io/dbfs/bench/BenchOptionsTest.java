@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.bench.MeasuredSystem.Layout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +29,9 @@ final class BenchOptionsTest {
             --rounds 0                      | expected: 1 to
             --files 99999999999             | expected: 1 to
             --supernodes 6                  | expected: 1 to 5
+            --supernodes 0                  | expected: 1 to 5
+            --json --quick                  | the value is missing
+            '--data '                       | an argument is empty
             --only access,                  | unknown experiment
             --peers nfs                     | expected: glusterfs or moosefs
             --baseline src                  | expected: a checkout
@@ -41,6 +48,13 @@ final class BenchOptionsTest {
                 assertThrows(IllegalArgumentException.class, () -> parse(line)).getMessage());
         assertTrue(message.contains(expected), message);
         assertEquals(1, message.lines().count());
+    }
+
+    @Test
+    void aDataDirectoryThatNeedsQuotingIsRefused(@TempDir Path scratch) throws IOException {
+        List<String> arguments =
+                List.of("--data", Files.createDirectory(scratch.resolve("a b")).toString());
+        assertThrows(IllegalArgumentException.class, () -> new BenchOptions(arguments));
     }
 
     @Test
