@@ -94,7 +94,7 @@ final class CoherenceExperiment {
                     Files.writeString(here.resolve("h"), "round " + round);
                     requireNot(Files.readString(there.resolve("g0")).equals("round " + round));
                 },
-                round -> Files.move(here.resolve("h"), here.resolve("g0"), StandardCopyOption.REPLACE_EXISTING),
+                round -> Files.move(here.resolve("h"), here.resolve("g0"), StandardCopyOption.ATOMIC_MOVE),
                 round -> Files.readString(there.resolve("g0")).equals("round " + round));
         measure(
                 "unlink",
@@ -115,6 +115,8 @@ final class CoherenceExperiment {
                 round -> requireNot(Files.getPosixFilePermissions(seen).equals(round % 2 == 0 ? READ_ONLY : both)),
                 round -> Files.setPosixFilePermissions(file, round % 2 == 0 ? READ_ONLY : both),
                 round -> Files.getPosixFilePermissions(seen).equals(round % 2 == 0 ? READ_ONLY : both));
+        // An odd number of rounds leaves the file read-only.
+        Files.setPosixFilePermissions(file, both);
         measure(
                 "size",
                 "append and close: stat shows the size",

@@ -42,7 +42,7 @@ record OverheadExperiment(MeasuredSystem with, MeasuredSystem without, BenchOpti
                     "overwrite 4 KiB at random, fsync each",
                     "ops",
                     operations,
-                    directory -> RandomAccess.overwriteAndSync(large(directory), operations));
+                    directory -> RandomAccess.overwriteAndSyncAll(large(directory), operations));
             comparison.measureWithCpu(
                     "create", "create empty files", "ops", files, directory -> SmallFiles.create(directory, files));
         });
@@ -90,7 +90,8 @@ record OverheadExperiment(MeasuredSystem with, MeasuredSystem without, BenchOpti
             for (int i = 0; i < connections; i++) {
                 open.add(WireConnection.connect(HostPort.parse(node.wire()).resolve(), WireKind.CHUNKS, security));
             }
-            return connections / (BenchHost.residentMebibytes(node.process().pid()) - before);
+            double growth = BenchHost.residentMebibytes(node.process().pid()) - before;
+            return growth > 0 ? connections / growth : Double.NaN;
         } finally {
             for (WireConnection connection : open) {
                 connection.close();

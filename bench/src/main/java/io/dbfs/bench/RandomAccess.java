@@ -55,9 +55,18 @@ final class RandomAccess {
 
     /** Each thread number has its own sequence of offsets. */
     static double overwriteAndSync(Path file, int requests, int thread) throws IOException {
+        return overwriteWithin(file, requests, thread, LIMIT_SECONDS);
+    }
+
+    /** Has no time limit, for callers that divide by the number of requests. */
+    static double overwriteAndSyncAll(Path file, int requests) throws IOException {
+        return overwriteWithin(file, requests, 0, Double.POSITIVE_INFINITY);
+    }
+
+    private static double overwriteWithin(Path file, int requests, int thread, double limitSeconds) throws IOException {
         try (FileChannel channel = FileChannel.open(file, WRITE)) {
             RandomAccess access = new RandomAccess(channel, thread);
-            return Pace.atMost(requests, LIMIT_SECONDS, i -> {
+            return Pace.atMost(requests, limitSeconds, i -> {
                 access.writeOne();
                 channel.force(false);
             });
