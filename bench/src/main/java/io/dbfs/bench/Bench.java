@@ -1,5 +1,6 @@
 package io.dbfs.bench;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.dbfs.bench.MeasuredSystem.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /** Starts the systems that the selected experiments need, runs the experiments, and prints the report. */
 final class Bench {
@@ -20,6 +26,7 @@ final class Bench {
     private final Workspace workspace;
     private final Report report;
     private final Layout layout;
+    private volatile boolean interrupted;
 
     private Bench(Path scripts, BenchOptions options, Workspace workspace, Report report) {
         this.scripts = scripts;
@@ -46,35 +53,68 @@ final class Bench {
             System.err.println("bench: " + e.getMessage());
             return WRONG_USAGE;
         }
-        try (Workspace workspace = new Workspace(options.data)) {
-            new Bench(scripts, options, workspace, new Report()).measureAndReport();
+        return new Bench(scripts, options, new Workspace(options.data), new Report()).runUntilInterrupted();
+    }
+
+    /** A signal only cancels the wait for the experiments, so every run reports and cleans up in the same way. */
+    private int runUntilInterrupted() {
+        FutureTask<Boolean> experiments = new FutureTask<>(() -> {
+            measure();
+            return true;
+        });
+        CountDownLatch finished = new CountDownLatch(1);
+        Runnable onSignal = () -> {
+            interrupted = true;
+            experiments.cancel(false);
+            Uninterruptibles.awaitUninterruptibly(finished);
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(onSignal, "bench-signal"));
+        try (workspace) {
+            BenchSteps.execute(experiments);
+            awaitAndReport(experiments);
             return 0;
-        } catch (IOException | RuntimeException | AssertionError e) {
-            // The harness reports a failed process with an AssertionError.
-            System.err.println("bench: " + Objects.requireNonNullElse(e.getMessage(), e));
+        } catch (IOException | ExecutionException | CancellationException e) {
+            Throwable cause = e instanceof ExecutionException ? Objects.requireNonNull(e.getCause()) : e;
+            // Ctrl-C also reaches the child processes, whose failure can arrive before the signal.
+            System.err.println("bench: " + (interrupted ? "interrupted" : BenchSteps.describe(cause)));
             return FAILED;
+        } finally {
+            finished.countDown();
         }
     }
 
-    /** A failed run still reports the figures that it has. */
-    private void measureAndReport() throws IOException {
-        if (!BenchHost.canDropCaches()) {
-            report.note("Cold reads may come from memory, because only root can drop the page cache.");
-        }
+    private void awaitAndReport(Future<Boolean> experiments) throws IOException, ExecutionException {
+        boolean complete = false;
         try {
-            if (options.experiments.stream().anyMatch(Experiment::sharesSystems)) {
-                measureSharedSystems();
-            }
-            for (Experiment experiment : options.experiments) {
-                if (!experiment.sharesSystems()) {
-                    workspace.clear();
-                    BenchSteps.run(experiment.id(), BenchSteps.EXPERIMENT_TIMEOUT, () -> measureOwnSystem(experiment));
-                }
-            }
+            Uninterruptibles.getUninterruptibly(experiments);
+            complete = true;
         } finally {
+            workspace.freeze();
+            BenchSteps.stopAll();
+            if (!complete) {
+                report.note("The run is incomplete: figures may be missing or have fewer rounds.");
+            }
             System.out.print(ReportText.of(report));
             if (options.json.isPresent()) {
                 Files.writeString(options.json.get(), ReportJson.of(report));
+            }
+        }
+    }
+
+    private void measure() throws IOException {
+        if (!BenchHost.canDropCaches()) {
+            report.note("Cold reads may come from memory, because only root can drop the page cache.");
+        }
+        if (options.mounted.isPresent()) {
+            report.note("Cold workloads may use the caches of the existing mount, which are not emptied.");
+        }
+        if (options.experiments.stream().anyMatch(Experiment::sharesSystems)) {
+            measureSharedSystems();
+        }
+        for (Experiment experiment : options.experiments) {
+            if (!experiment.sharesSystems()) {
+                workspace.clear();
+                BenchSteps.run(experiment.id(), BenchSteps.EXPERIMENT_TIMEOUT, () -> measureOwnSystem(experiment));
             }
         }
     }

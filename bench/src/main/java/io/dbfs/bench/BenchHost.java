@@ -5,6 +5,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The commands, caches and process statistics of the host. */
 final class BenchHost {
@@ -12,24 +15,50 @@ final class BenchHost {
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
     private static final long TOUCHED_MEBIBYTES_MIN = 256;
+    private static final long STOP_TIMEOUT_SECONDS = 20;
 
     private BenchHost() {}
 
     /** Runs a command and returns its output. The enclosing step provides the deadline. */
     static String run(String... command) throws IOException {
-        Process process =
-                new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        awaitSuccess(String.join(" ", command), process);
-        return output.strip();
+        // Unlike a read from a pipe, the wait for the process can be interrupted.
+        Path output = Files.createTempFile("dbfs-bench-", ".out");
+        try {
+            Process process = new ProcessBuilder(command)
+                    .redirectOutput(output.toFile())
+                    .redirectError(Redirect.INHERIT)
+                    .start();
+            process.getOutputStream().close();
+            awaitSuccess(String.join(" ", command), process);
+            return new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+        } finally {
+            Files.delete(output);
+        }
     }
 
+    /** Stops the process if the thread is interrupted. */
     static void awaitSuccess(String name, Process process) throws IOException {
-        int status = process.onExit().join().exitValue();
-        if (status != 0) {
-            throw new IOException(name + " exited with status " + status);
+        try {
+            int status = process.waitFor();
+            if (status != 0) {
+                throw new IOException(name + " exited with status " + status);
+            }
+        } catch (InterruptedException e) {
+            stop(process);
+            Thread.currentThread().interrupt();
+            throw new IOException(name + " was interrupted", e);
         }
+    }
+
+    /** Sends SIGTERM to a process and its descendants, and SIGKILL to those that remain after it has had time to clean up. */
+    private static void stop(Process process) {
+        List<ProcessHandle> tree = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        tree.forEach(ProcessHandle::destroy);
+        process.onExit()
+                .completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+        tree.forEach(ProcessHandle::destroyForcibly);
     }
 
     static boolean canDropCaches() {

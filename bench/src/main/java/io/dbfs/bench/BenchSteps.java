@@ -2,6 +2,7 @@ package io.dbfs.bench;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -12,13 +13,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /** Runs the steps of a benchmark with a line of progress and a deadline, so that a hung mount fails the run. */
 final class BenchSteps {
     static final Duration EXPERIMENT_TIMEOUT = Duration.ofHours(3);
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long START_NANOS = System.nanoTime();
     private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "bench-work");
@@ -37,6 +38,7 @@ final class BenchSteps {
     }
 
     static void run(String label, Duration timeout, Action action) throws IOException {
+        checkInterrupt();
         System.err.printf(Locale.ROOT, "[%5.0f s] %s%n", Pace.seconds(START_NANOS), label);
         await(label, start(action), timeout);
     }
@@ -55,18 +57,44 @@ final class BenchSteps {
 
     /** Repeats one action in the background while another runs. Fails if either fails. */
     static void whileRepeating(Action background, Action foreground) throws IOException {
-        AtomicBoolean finished = new AtomicBoolean();
+        Future<?> leading = start(foreground);
         Future<?> repeating = start(() -> {
             do {
+                checkInterrupt();
                 background.run();
-            } while (!finished.get());
+            } while (!leading.isDone());
         });
         try {
-            foreground.run();
+            await("the background load", repeating, EXPERIMENT_TIMEOUT);
+            await("the measurement", leading, STEP_TIMEOUT);
         } finally {
-            finished.set(true);
+            leading.cancel(true);
         }
-        await("the background load", repeating, STEP_TIMEOUT);
+    }
+
+    /** Starts a task that {@link #stopAll} interrupts. */
+    static void execute(Runnable task) {
+        THREADS.execute(task);
+    }
+
+    /** Interrupts all steps and refuses new ones. The wait is limited, because a hung mount can block a step. */
+    static void stopAll() {
+        THREADS.shutdownNow();
+        if (!Uninterruptibles.awaitTerminationUninterruptibly(THREADS, STOP_TIMEOUT)) {
+            System.err.println("bench: a step is still running; stopping its filesystem");
+        }
+    }
+
+    static void checkInterrupt() throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+    }
+
+    /** Names the class of a specific exception, whose message is often only a path. The harness throws AssertionError. */
+    static String describe(Throwable failure) {
+        boolean selfExplanatory = failure.getClass() == IOException.class || failure instanceof AssertionError;
+        return selfExplanatory ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
     private static Future<?> start(Action action) {
@@ -80,10 +108,7 @@ final class BenchSteps {
         try {
             Uninterruptibles.getUninterruptibly(result, timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            // The message of a more specific exception is often only a path.
-            Throwable cause = Objects.requireNonNull(e.getCause());
-            throw new IOException(
-                    label + ": " + (cause.getClass() == IOException.class ? cause.getMessage() : cause), e);
+            throw new IOException(label + ": " + describe(Objects.requireNonNull(e.getCause())), e);
         } catch (TimeoutException e) {
             result.cancel(true);
             throw new IOException(label + ": not finished within " + timeout.toSeconds() + " s; try smaller sizes", e);

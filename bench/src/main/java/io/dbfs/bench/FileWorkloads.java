@@ -4,7 +4,6 @@ import static io.dbfs.bench.DataSize.mebibytes;
 import static io.dbfs.bench.DataSize.megabytes;
 
 import io.dbfs.common.FileTrees;
-import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,10 +193,11 @@ final class FileWorkloads {
         Path source = Files.createTempDirectory(options.data, "dbfs-bench-");
         try {
             for (int i = 0; i < count; i++) {
+                BenchSteps.checkInterrupt();
                 Path parent = Files.createDirectories(source.resolve("tree/d" + i % TREE_DIRECTORIES));
                 Files.write(parent.resolve("f" + i), new byte[BLOCK_BYTES]);
             }
-            Shell.run(source, "tar -cf tree.tar tree");
+            BenchHost.run("tar", "-cf", source + "/tree.tar", "-C", source.toString(), "tree");
             comparison.measure(
                     "tree-extract",
                     "tar -x of a tree",
@@ -252,7 +252,8 @@ final class FileWorkloads {
     }
 
     private static double seconds(Path directory, String command) throws IOException {
-        return Pace.seconds(() -> Shell.run(directory, command + " >/dev/null"));
+        return Pace.seconds(
+                () -> BenchHost.run("bash", "-c", "cd \"$0\" && " + command + " >/dev/null", directory.toString()));
     }
 
     static Path large(Path directory) {

@@ -20,6 +20,7 @@ final class Pace {
         long start = System.nanoTime();
         int done = 0;
         while (done < count && seconds(start) < limitSeconds) {
+            BenchSteps.checkInterrupt();
             step.run(done++);
         }
         return done / seconds(start);

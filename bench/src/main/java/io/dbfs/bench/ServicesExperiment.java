@@ -108,7 +108,7 @@ final class ServicesExperiment {
                 hasDefaultSizes ? Arrays.stream(reported).boxed().toList() : List.of());
     }
 
-    private FileStorage connect(String address, int messageBytes) {
+    private FileStorage connect(String address, int messageBytes) throws IOException {
         return workspace.own(new FileStorage.AtGateway(
                 new FilesClient(List.of(address), "0:0", Duration.ofSeconds(30), messageBytes)));
     }

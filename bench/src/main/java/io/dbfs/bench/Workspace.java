@@ -9,14 +9,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Owns the directories and systems of a run, and removes them in reverse order, even if the run is interrupted. */
+/** Owns the directories and systems of a run, and removes them in reverse order. */
 final class Workspace implements Closeable {
     private final Path data;
     private final Deque<Closeable> owned = new ArrayDeque<>();
+    private boolean frozen;
+    private boolean cleanupFailed;
 
     Workspace(Path data) {
         this.data = data;
-        Runtime.getRuntime().addShutdownHook(new Thread(this::clear, "bench-cleanup"));
     }
 
     Path newDirectory() throws IOException {
@@ -31,23 +32,42 @@ final class Workspace implements Closeable {
         return Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
     }
 
-    synchronized <T extends Closeable> T own(T resource) {
+    synchronized <T extends Closeable> T own(T resource) throws IOException {
+        if (frozen) {
+            resource.close();
+            throw new IOException("the run has stopped");
+        }
         owned.push(resource);
         return resource;
     }
 
+    /** Refuses new resources and leaves all further cleanup to {@link #close}, so that no interrupt can abort it. */
+    synchronized void freeze() {
+        frozen = true;
+    }
+
     synchronized void clear() {
+        if (!frozen) {
+            removeAll();
+        }
+    }
+
+    private void removeAll() {
         while (!owned.isEmpty()) {
             try {
                 owned.pop().close();
             } catch (IOException | RuntimeException | AssertionError e) {
                 System.err.println("bench: cleanup failed: " + e + "; remove " + data + "/dbfs-bench-* manually");
+                cleanupFailed = true;
             }
         }
     }
 
     @Override
-    public void close() {
-        clear();
+    public synchronized void close() throws IOException {
+        removeAll();
+        if (cleanupFailed) {
+            throw new IOException("the cleanup is incomplete; see the errors above");
+        }
     }
 }

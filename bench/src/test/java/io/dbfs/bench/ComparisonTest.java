@@ -107,6 +107,32 @@ final class ComparisonTest {
     }
 
     @Test
+    void aFailedBackgroundLoadIsReportedInsteadOfTheTimeoutThatItCauses() {
+        BenchSteps.Action load = () -> {
+            throw new IOException("disk full");
+        };
+        BenchSteps.Action awaitProgress = () -> {
+            Polling.pause(Duration.ofSeconds(20));
+            throw new IOException("timed out");
+        };
+        IOException failure = assertThrows(IOException.class, () -> BenchSteps.whileRepeating(load, awaitProgress));
+        assertEquals("the background load: disk full", failure.getMessage());
+    }
+
+    @Test
+    void aFailedCleanupFailsTheRunAndRemovesTheRest() throws IOException {
+        Workspace workspace = new Workspace(scratch);
+        Path home = workspace.newDirectory();
+        Closeable system = () -> {
+            throw new IOException("busy");
+        };
+        workspace.own(system);
+
+        assertThrows(IOException.class, workspace::close);
+        assertFalse(Files.exists(home));
+    }
+
+    @Test
     void aReadOfAnotherFilesDataFails() throws IOException {
         Path file = scratch.resolve("file");
         Transfer.upload(file, 1_500_000);
