@@ -96,6 +96,7 @@ final class GatewayBudgetTest extends GatewaySystem {
 
     @Test
     @Tag("slow")
+    @Timeout(600)
     void aTreeIsTraversedUpToTheLimitOfItsDepth() {
         try (GatewayServices other =
                 new GatewayServices(GatewayConfig.of("127.0.0.1:0", List.of(supernode), "localhost"))) {
