@@ -6,6 +6,7 @@ import errno
 import fcntl
 import json
 import os
+import sqlite3
 import sys
 
 PUNCH_HOLE_KEEP_SIZE = 3
@@ -71,14 +72,33 @@ def describe(path, unread):
     return {"inode": status.st_ino, "links": status.st_nlink, "size": size, "data": data}
 
 
+DATABASES = {}
+
+
+def sql(path, statement):
+    """Returns the first column of the result, or None if another program has locked the database."""
+    try:
+        if path not in DATABASES:
+            DATABASES[path] = sqlite3.connect(path, timeout=1, isolation_level=None)
+        # EXTRA also syncs the removal of the rollback journal, which is the commit.
+        DATABASES[path].execute("pragma synchronous=extra")
+        DATABASES[path].execute("create table if not exists rows(id integer primary key, padding)")
+        return [row[0] for row in DATABASES[path].execute(statement)]
+    except sqlite3.DatabaseError as error:
+        if error.sqlite_errorname == "SQLITE_BUSY":
+            return None
+        raise OSError(errno.EIO, f"{error.sqlite_errorname}: {error}") from error
+
+
 CALLS = {
     "open": open_file, "close": os.close, "fsync": os.fsync, "truncate": os.ftruncate,
     "write": write, "punch": punch, "clone": clone, "read": read,
     "pread": lambda descriptor: base64.b64encode(os.pread(descriptor, 1 << 22, 0)).decode(),
     "mkdir": os.mkdir, "rmdir": os.rmdir, "link": os.link, "rename": os.rename, "unlink": os.unlink,
-    "sync": sync, "sync_each": sync_each,
+    "sync": sync, "sync_each": sync_each, "sql": sql,
     "flock": lambda descriptor: fcntl.flock(descriptor, fcntl.LOCK_EX),
     "lockf": lambda descriptor: fcntl.lockf(descriptor, fcntl.LOCK_EX),
+    "unlockf": lambda descriptor: fcntl.lockf(descriptor, fcntl.LOCK_UN),
     "scan": lambda root, unread: {os.path.relpath(path, root): describe(path, unread) for path in paths_below(root)},
 }
 

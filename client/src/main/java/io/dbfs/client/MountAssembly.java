@@ -193,6 +193,8 @@ final class MountAssembly {
     private FileLocks newFileLocks(Session session, EofPageGuard eofPages) {
         return new FileLocks(
                 session.lockHolder(),
+                /* requestsDelegations= */ !config.shipDelay().isZero(),
+                open,
                 new LockTimeouts(config.operationTimeout(), config.hard(), TIME.monotonic()),
                 threads.workers(),
                 DaemonThreads.factory("dbfs-locks"),

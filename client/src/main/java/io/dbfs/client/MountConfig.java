@@ -26,6 +26,7 @@ import java.util.List;
  * @param accessTimes when reading a file updates its atime
  * @param directoryTimes when listing a directory updates its atime
  * @param shipDelay changes under directory leases are sent to the supernode after this; 0: the mount takes no leases
+ *     and no lock delegations
  */
 public record MountConfig(
         List<String> supernodes,

@@ -25,20 +25,24 @@ import org.junit.jupiter.api.Timeout;
 
 /** File locks of two mounts. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-final class LocksTest {
+class LocksTest {
     private static final long ALL = Long.MAX_VALUE;
 
-    private TestSystem system;
-    private TestMount one;
-    private TestMount two;
-    private Fd first;
-    private Fd second;
+    TestSystem system;
+    TestMount one;
+    TestMount two;
+    Fd first;
+    Fd second;
+
+    TestMount mount() {
+        return system.patientMount();
+    }
 
     @BeforeEach
     void start() throws IOException {
         system = new TestSystem();
-        one = system.patientMount();
-        two = system.patientMount();
+        one = mount();
+        two = mount();
         one.put("file", new byte[100]);
         first = one.open("file", TestMount.READ_WRITE);
         second = two.open("file", TestMount.READ_WRITE);
@@ -49,19 +53,19 @@ final class LocksTest {
         system.close();
     }
 
-    private static Lock lock(boolean exclusive, long start, long end) {
+    static Lock lock(boolean exclusive, long start, long end) {
         return new Lock(false, exclusive, start, end, 42);
     }
 
-    private static LockOwner owner(Fd fd, long id) {
+    static LockOwner owner(Fd fd, long id) {
         return new LockOwner(fd.inode(), fd.handle(), id);
     }
 
-    private void take(TestMount mount, Fd fd, Lock lock) {
+    void take(TestMount mount, Fd fd, Lock lock) {
         mount.fileSystem.lock(owner(fd, 1), lock, false).ask(Caller.ROOT).join();
     }
 
-    private CompletableFuture<Void> wait(TestMount mount, Fd fd, Lock lock) {
+    CompletableFuture<Void> wait(TestMount mount, Fd fd, Lock lock) {
         return mount.fileSystem.lock(owner(fd, 1), lock, true).ask(Caller.ROOT);
     }
 
@@ -188,7 +192,7 @@ final class LocksTest {
     }
 
     @Test
-    void aLockCostsOneRequest() {
+    void requestsStayWithinTheirBudget() {
         take(one, first, lock(true, 0, 0));
         assertEquals(1L, one.calls(() -> take(one, first, lock(true, 1, 1))).get("Locks/Execute"));
         assertEquals(

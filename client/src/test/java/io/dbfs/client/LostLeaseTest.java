@@ -147,4 +147,23 @@ final class LostLeaseTest {
             return true;
         }
     }
+
+    @Test
+    void writesOfAReleasedDelegatedLockAreFenced() {
+        TestMount delegate = system.leasingMount(network);
+        Fd fd = delegate.open("file", TestMount.READ_WRITE);
+        assertTrue(take(delegate, fd));
+        delegate.write(fd, 0, "never to be seen");
+        network.cut();
+        delegate.fileSystem.unlock(owner(fd), EXCLUSIVE);
+
+        assertTrue(take(other, second), "a request that does not block waits until the delegation has expired");
+        other.write(second, 0, "kept");
+        other.fileSystem.unlock(owner(second), EXCLUSIVE);
+        network.mend();
+
+        TestMount.assertErrno(Errno.EIO, () -> delegate.fileSystem.flush(fd.inode(), fd.handle()));
+        assertTrue(take(delegate, fd));
+        assertEquals("keptt was", delegate.text(fd));
+    }
 }

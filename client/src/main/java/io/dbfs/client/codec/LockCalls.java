@@ -1,18 +1,17 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.security.SignedCapability;
 import io.dbfs.proto.KeepLocksRequest;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LocksGrpc;
 import io.dbfs.proto.SettledRequest;
-import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.List;
@@ -35,22 +34,7 @@ public final class LockCalls {
                 LockCodec::outcome);
     }
 
-    public static RemoteCall<Optional<Lock>> test(
-            long holder, InodeId inode, long owner, Lock lock, List<SignedCapability> capabilities) {
-        return tested(holder, inode, owner, lock, capabilities)
-                .map(reply ->
-                        reply.hasConflict() ? Optional.of(LockCodec.lock(reply.getConflict())) : Optional.empty());
-    }
-
-    public static RemoteCall<Optional<LockHolder>> holderOf(
-            long holder, InodeId inode, long owner, Lock lock, List<SignedCapability> capabilities) {
-        return tested(holder, inode, owner, lock, capabilities)
-                .map(reply -> reply.getHolder() == 0
-                        ? Optional.empty()
-                        : Optional.of(new LockHolder(reply.getHolder(), reply.getHolderPid())));
-    }
-
-    private static RemoteCall<TestLockReply> tested(
+    public static RemoteCall<Optional<LockConflict>> test(
             long holder, InodeId inode, long owner, Lock lock, List<SignedCapability> capabilities) {
         TestLockRequest request = TestLockRequest.newBuilder()
                 .setHolder(holder)
@@ -59,7 +43,7 @@ public final class LockCalls {
                 .setRange(LockCodec.toProto(lock))
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
-        return RemoteCall.of(LocksGrpc.getTestLockMethod(), request);
+        return RemoteCall.of(LocksGrpc.getTestLockMethod(), request).map(LockCodec::conflict);
     }
 
     public static RemoteCall<?> settled(long holder, long inquiry) {

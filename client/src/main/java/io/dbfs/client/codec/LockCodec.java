@@ -1,12 +1,15 @@
 package io.dbfs.client.codec;
 
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.machine.lock.MountLocks;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.CancelWait;
 import io.dbfs.proto.DropHolder;
@@ -18,7 +21,10 @@ import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockResult;
 import io.dbfs.proto.ReleaseLock;
 import io.dbfs.proto.ReleaseOwner;
+import io.dbfs.proto.ReturnDelegation;
+import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.WaitingTicket;
+import java.util.Optional;
 
 /** Converts lock requests and replies. */
 final class LockCodec {
@@ -35,7 +41,8 @@ final class LockCodec {
                     .setInode(acquire.inode().value())
                     .setOwner(acquire.owner())
                     .setRange(toProto(acquire.lock()))
-                    .setWait(acquire.waits()));
+                    .setWait(acquire.waits())
+                    .setDelegate(acquire.delegate()));
         } else if (command instanceof LockCommand.Release release) {
             translated.setRelease(ReleaseLock.newBuilder()
                     .setInode(release.inode().value())
@@ -53,19 +60,39 @@ final class LockCodec {
                     CancelWait.newBuilder().setInode(cancel.inode().value()).setTicket(cancel.ticket()));
         } else if (command instanceof LockCommand.DropHolder) {
             translated.setDropHolder(DropHolder.getDefaultInstance());
+        } else if (command instanceof LockCommand.ReturnDelegation returned) {
+            ReturnDelegation.Builder message = translated
+                    .getReturnDelegationBuilder()
+                    .setInode(returned.inode().value())
+                    .setDelegation(returned.delegation());
+            returned.locks().ifPresent(locks -> message.setLocks(locks.toMessage()));
         }
         return translated;
     }
 
     static LockOutcome outcome(LockReply reply) {
         return new LockOutcome(
-                result(reply.getResult()),
+                reply.getUndecided() ? LockOutcome.Result.UNDECIDED : result(reply.getResult()),
                 reply.getTicket(),
                 new LockOutcome.Lease(reply.getLease(), reply.getLeaseMillis()),
                 reply.getOwnerHolds(),
                 reply.hasAttributes() ? InodeCodec.contents(reply.getAttributes()) : null,
                 reply.getMore(),
-                reply.getRetry());
+                reply.getRetry(),
+                reply.getDelegation(),
+                reply.hasDelegatedLocks()
+                        ? Optional.of(MountLocks.of(MountLocks.THIS_MOUNT, reply.getDelegatedLocks()))
+                        : Optional.empty());
+    }
+
+    static Optional<LockConflict> conflict(TestLockReply reply) {
+        if (!reply.hasConflict()) {
+            return Optional.empty();
+        }
+        Optional<LockHolder> holder = reply.getHolder() == 0
+                ? Optional.empty()
+                : Optional.of(new LockHolder(reply.getHolder(), reply.getHolderPid()));
+        return Optional.of(new LockConflict(lock(reply.getConflict()), holder, reply.getUndecided()));
     }
 
     private static LockOutcome.Result result(LockResult result) {
@@ -88,7 +115,7 @@ final class LockCodec {
                 .build();
     }
 
-    static Lock lock(LockRange range) {
+    private static Lock lock(LockRange range) {
         return new Lock(
                 range.getFlock(),
                 range.getMode() == LockMode.EXCLUSIVE,
@@ -113,11 +140,12 @@ final class LockCodec {
     static LockEvents news(KeepLocksReply reply) {
         return new LockEvents(
                 reply.getGrantedList().stream()
-                        .map(grant ->
-                                new LockEvents.Grant(grant.getTicket(), InodeCodec.contents(grant.getAttributes())))
+                        .map(grant -> new LockEvents.Grant(
+                                grant.getTicket(), InodeCodec.contents(grant.getAttributes()), /* local= */ false))
                         .toList(),
                 reply.getSettleList().stream()
-                        .map(inquiry -> new LockEvents.Inquiry(inquiry.getId(), new InodeId(inquiry.getInode())))
+                        .map(inquiry -> new LockEvents.Inquiry(
+                                inquiry.getId(), new InodeId(inquiry.getInode()), inquiry.getDelegation()))
                         .toList());
     }
 }

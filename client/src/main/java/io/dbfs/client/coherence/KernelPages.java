@@ -30,6 +30,12 @@ public final class KernelPages {
         return before != null && before.version() == version;
     }
 
+    /** As {@link #keepAt}, for a version that a commit of this mount may have raised meanwhile. */
+    public boolean keepAtLeast(InodeId inode, long version) {
+        Pages pages = versions.getIfPresent(inode);
+        return (pages != null && pages.version() >= version) || keepAt(inode, version);
+    }
+
     /** Marks the pages as stale at the next open, because they may contain data that was never committed. */
     public void lost(InodeId inode) {
         versions.invalidate(inode);

@@ -2,6 +2,7 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.LockCalls;
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
@@ -9,7 +10,6 @@ import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.security.SignedCapability;
 import io.dbfs.common.takeover.Intent;
@@ -80,15 +80,9 @@ final class GrpcLocksClient implements LocksClient {
     }
 
     @Override
-    public Optional<Lock> test(long holder, InodeId inode, long owner, Lock lock) {
+    public Optional<LockConflict> test(long holder, InodeId inode, long owner, Lock lock) {
         return capabilities.with(
                 () -> List.of(inode), rights -> cluster.call(LockCalls.test(holder, inode, owner, lock, rights)));
-    }
-
-    @Override
-    public Optional<LockHolder> holderOf(long holder, InodeId inode, long owner, Lock lock) {
-        return capabilities.with(
-                () -> List.of(inode), rights -> cluster.call(LockCalls.holderOf(holder, inode, owner, lock, rights)));
     }
 
     @Override

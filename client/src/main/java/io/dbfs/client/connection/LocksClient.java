@@ -1,11 +1,11 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
@@ -17,10 +17,7 @@ public interface LocksClient {
     LockOutcome execute(Intent intent, LockRequest request);
 
     /** The first lock that conflicts with {@code lock}, requested by {@code owner} of mount {@code holder}. */
-    Optional<Lock> test(long holder, InodeId inode, long owner, Lock lock);
-
-    /** Returns the holder of the first lock that conflicts with {@code lock}. See {@link #test} for the parameters. */
-    Optional<LockHolder> holderOf(long holder, InodeId inode, long owner, Lock lock);
+    Optional<LockConflict> test(long holder, InodeId inode, long owner, Lock lock);
 
     /** Replies to an inquiry of the cluster. Not retried after a few seconds. */
     void settled(long holder, long inquiry);

@@ -44,7 +44,11 @@ public final class FileWriter {
     private final TimeSource time;
     private final KeptStore store;
     private final BatchCommitter committer;
-    private final WriteBacklog backlog = new WriteBacklog();
+
+    /** The batches that a call has stopped waiting for. The file is stalled until they are committed or refused. */
+    private final AwaitedBatches backlog = new AwaitedBatches();
+
+    private final AwaitedBatches written = new AwaitedBatches();
 
     public FileWriter(
             InodeId inode,
@@ -170,6 +174,19 @@ public final class FileWriter {
      */
     public void flush() {
         commit(file.writes().newest(), Goal.VISIBLE);
+    }
+
+    /** Starts a {@link #flush} in the background. */
+    public void startFlush() {
+        if (file.writes().isDirty()) {
+            flusher.flushSoon(this);
+        }
+    }
+
+    /** Returns a future that completes when everything written so far is committed or refused. */
+    public CompletableFuture<Void> committed() {
+        written.addAll(file.writes());
+        return written.done();
     }
 
     /**
@@ -298,8 +315,8 @@ public final class FileWriter {
         return inode;
     }
 
-    /** The batches of a file that a call has stopped waiting for. The file is stalled until they are committed or refused. Thread-safe. */
-    private static final class WriteBacklog {
+    /** Batches of a file, with one future for all of them. Thread-safe. */
+    private static final class AwaitedBatches {
         private List<CompletableFuture<Void>> batches = List.of();
         private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
 
@@ -313,7 +330,7 @@ public final class FileWriter {
             }
         }
 
-        /** Returns a future that completes when the current backlog is gone. */
+        /** Returns a future that completes when the batches are committed or refused. */
         CompletableFuture<Void> done() {
             return done;
         }

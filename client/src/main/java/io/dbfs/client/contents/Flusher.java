@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,6 +34,9 @@ public final class Flusher {
     private final Set<FileWriter> dirty = ConcurrentHashMap.newKeySet();
     /** Writers with a queued or running task. At most one per file, which bounds the workers' queue. */
     private final Set<FileWriter> scheduled = ConcurrentHashMap.newKeySet();
+
+    /** Writers with a task of {@link #flushSoon}, and whether it must run once more. */
+    private final ConcurrentMap<FileWriter, Boolean> flushing = new ConcurrentHashMap<>();
 
     /** The clusters whose stalled files are being retried. */
     private final Set<ClusterId> retrying = ConcurrentHashMap.newKeySet();
@@ -68,6 +72,32 @@ public final class Flusher {
     /** Schedules commits of this file's closed batches. */
     void commitSoon(FileWriter writer) {
         schedule(writer, writer::commitClosed);
+    }
+
+    /** Schedules a commit of everything that was written to this file. Frequent calls occupy only one worker. */
+    void flushSoon(FileWriter writer) {
+        if (flushing.put(writer, true) == null) {
+            submitFlush(writer);
+        }
+    }
+
+    private void submitFlush(FileWriter writer) {
+        try {
+            workers.execute(() -> {
+                flushing.put(writer, false);
+                try {
+                    if (!writer.isStalled()) {
+                        run(writer, writer::commitInBackground);
+                    }
+                } finally {
+                    if (!flushing.remove(writer, false)) {
+                        submitFlush(writer);
+                    }
+                }
+            });
+        } catch (RejectedExecutionException closing) {
+            flushing.remove(writer);
+        }
     }
 
     /** Schedules commits of all files, because buffer memory is short. */

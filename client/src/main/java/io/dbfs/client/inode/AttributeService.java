@@ -295,6 +295,14 @@ public final class AttributeService {
         ContentsAttributes unused = contents(file.identity());
     }
 
+    /** As {@link #renew(OpenFile)}. Returns attributes that are no older than {@code known}. */
+    public ContentsAttributes renew(OpenFile file, ContentsAttributes known) {
+        if (known.version() > file.contents().version()) {
+            file.observe(known);
+        }
+        return contents(file.identity());
+    }
+
     /** Contents' attributes of a regular file, including uncommitted writes; an empty value for other types. */
     public ContentsAttributes contents(Identity identity) {
         if (!identity.hasContents()) {

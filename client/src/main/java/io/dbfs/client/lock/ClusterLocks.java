@@ -5,8 +5,9 @@ import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.lock.LockOwners.Owner;
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockConflict;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
-import io.dbfs.client.model.LockRequest;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -26,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,16 +38,16 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterLocks {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLocks.class);
-    /** Attempts to start a lease while the cluster is still ending the previous one. */
-    private static final int BEGIN_ATTEMPTS = 12;
+    /** The first repetitions of an undecided request need no pause, because they follow the return of a delegation. */
+    private static final int ATTEMPTS_WITHOUT_PAUSE = 3;
 
     private static final String RENEWAL = "a renewal of file locks";
     private static final Future<?> NO_BACKLOG = CompletableFuture.completedFuture(null);
 
-    private final LocksClient client;
+    private final LockSender sender;
+    private final Delegations delegations;
     private final LockTimeouts timeouts;
 
-    private final long holder;
     private final LongSupplier nanoTime;
     private final Executor workers;
     private final LockLedger ledger;
@@ -57,31 +59,49 @@ final class ClusterLocks {
     /** The owners that hold locks and have also given up a request, which the cluster may have granted or queued. */
     private final Set<Owner> uncertain = ConcurrentHashMap.newKeySet();
 
-    /** {@code settle} waits until closed locks of a file are released. */
+    /**
+     * @param settle waits until the closed locks of a file are released
+     * @param commit commits the data that this mount has written to a file
+     */
     ClusterLocks(
             LocksClient client,
             Consumer<InodeId> settle,
+            Consumer<InodeId> commit,
+            boolean requestsDelegations,
             long holder,
             LockTimeouts timeouts,
             Executor workers,
             ThreadFactory threads,
             LockRecords records) {
         this.records = records;
-        this.client = client;
 
-        this.holder = holder;
         this.timeouts = timeouts;
         this.nanoTime = timeouts.nanoTime();
         this.deferred = new DeferredReleases(timeouts);
         this.workers = workers;
         this.ledger = new LockLedger(holder, workers, this::keep, records);
-        this.renewals = new LockRenewals(ledger, client, deferred, this::failWaits, settle, nanoTime, workers);
+        this.sender = new LockSender(client, ledger, nanoTime, this::pause);
+        this.delegations = new Delegations(requestsDelegations, sender, ledger, records, commit, timeouts, workers);
+        this.renewals =
+                new LockRenewals(ledger, delegations, client, deferred, this::failWaits, settle, nanoTime, workers);
         this.renewer = new LockRenewer(renewals, threads);
-        this.slowWaits = new SlowLockWaits(ledger, client, nanoTime, workers);
+        this.slowWaits = new SlowLockWaits(ledger, delegations, nanoTime, workers);
     }
 
     private void keep() {
         renewer.keep();
+    }
+
+    private void pause() {
+        renewer.pause();
+    }
+
+    Delegations delegations() {
+        return delegations;
+    }
+
+    LockRenewals renewals() {
+        return renewals;
     }
 
     LockLedger ledger() {
@@ -96,6 +116,13 @@ final class ClusterLocks {
     void restore(List<LockRecords.InheritedHold> inherited) {
         ledger.restore(inherited, nanoTime.getAsLong());
         renewals.renewNow();
+        keep();
+    }
+
+    /** Returns a delegation of an earlier daemon, after the data that was written under it is committed. */
+    void returnInherited(LockRecords.InheritedDelegation inherited) {
+        delegations.recovered();
+        deferred.add(inherited.inode(), NO_BACKLOG, () -> delegations.returnInherited(inherited));
         keep();
     }
 
@@ -155,10 +182,10 @@ final class ClusterLocks {
         ledger.begin(owner);
         LockOutcome reply;
         try {
-            reply = send(intent, request);
+            reply = decide(intent, request);
             if (reply.result() == LockOutcome.Result.BUSY && reply.retry()) {
                 // The conflicting locks belonged to closed files of another mount and are released now.
-                reply = send(intent, request);
+                reply = decide(intent, request);
             }
         } catch (FsException e) {
             if (e.isUnanswered() || e.errno() == Errno.EIO) {
@@ -172,15 +199,66 @@ final class ClusterLocks {
             ledger.end(owner, reply.ownerHolds());
             throw new FsException(Errno.EAGAIN, "locked by another owner");
         }
+        if (reply.result() == LockOutcome.Result.UNDECIDED) {
+            ledger.end(owner, reply.ownerHolds());
+            throw new FsException(
+                    request.waits() ? Errno.ENOLCK : Errno.EAGAIN, "another mount has not returned its delegation");
+        }
         LockWait wait = new LockWait(this::cancel, owner, reply.ticket(), request.lock(), nanoTime.getAsLong());
-        boolean done = reply.result() == LockOutcome.Result.DONE;
+        boolean local = reply.result() == LockOutcome.Result.GRANTED_HERE;
+        boolean done = local || reply.result() == LockOutcome.Result.DONE;
         if (!ledger.enter(wait, done, reply.lease().number())) {
             throw new FsException(Errno.ENOLCK, "the lock lease ended");
         }
         if (done) {
-            wait.granted().complete(reply.contents());
+            wait.granted().complete(new LockEvents.Grant(0, reply.contents(), local));
+        } else {
+            delegations.entered(wait);
         }
         return wait;
+    }
+
+    private LockOutcome decide(Intent intent, LockCommand.Acquire request) {
+        return afterRecall(
+                () -> delegations.execute(intent, request), reply -> reply.result() == LockOutcome.Result.UNDECIDED);
+    }
+
+    /** Returns the first lock that conflicts with a request. */
+    Optional<Lock> test(Owner owner, Lock lock) {
+        return afterRecall(
+                        () -> delegations.test(owner, lock),
+                        reply -> reply.filter(LockConflict::undecided).isPresent())
+                .map(LockConflict::lock);
+    }
+
+    /**
+     * Repeats a request while another mount's delegation is being recalled, for up to two operation timeouts. With the default
+     * settings, the lease of a failed mount expires before that.
+     */
+    private <R> R afterRecall(Supplier<R> request, Predicate<R> isUndecided) {
+        long endNanos = nanoTime.getAsLong() + 2 * timeouts.operationTimeout().toNanos();
+        for (int attempt = 1; ; attempt++) {
+            R reply = request.get();
+            if (!isUndecided.test(reply) || nanoTime.getAsLong() - endNanos >= 0) {
+                return reply;
+            }
+            ThreadOperation.current().progressed();
+            if (attempt >= ATTEMPTS_WITHOUT_PAUSE) {
+                pause();
+            }
+        }
+    }
+
+    /**
+     * Lets an unlock proceed before the file's writes are committed, if the file is delegated. They stay fenced until then.
+     *
+     * @return false if the caller must commit them first
+     */
+    boolean unlockBefore(InodeId inode, CompletableFuture<Void> committed) {
+        return delegations
+                .usable(inode)
+                .filter(delegation -> ledger.fenceUntil(inode, delegation.lease(), committed))
+                .isPresent();
     }
 
     /** Ends a request that may have been granted without a reply. If it overlaps a lock of its owner, it is released with that. */
@@ -221,7 +299,7 @@ final class ClusterLocks {
         }
         ledger.requireNotLost(owner);
         try {
-            releaseRange(owner, () -> Optional.of(send(Intent.NONE, request)));
+            releaseRange(owner, () -> Optional.of(delegations.execute(Intent.NONE, request)));
         } catch (FsException e) {
             if (e.isUnanswered()) {
                 deferUnlock(request, backlog);
@@ -279,9 +357,12 @@ final class ClusterLocks {
 
     /** Cancels a queued request on another thread. The wait ends with the cluster's reply, because the lock may have been granted. */
     private void cancel(LockWait wait) {
+        if (!ledger.beginCancel(wait)) {
+            return;
+        }
         workers.execute(() -> {
             try {
-                ledger.cancelled(wait, send(Intent.NONE, cancellationOf(wait)));
+                ledger.cancelled(wait, delegations.execute(Intent.NONE, cancellationOf(wait)));
             } catch (FsException e) {
                 giveUp(wait, new FsException(Errno.EINTR, "the cluster has not confirmed the cancellation", e));
             }
@@ -310,34 +391,6 @@ final class ClusterLocks {
         }
     }
 
-    private LockOutcome send(Intent intent, LockCommand command) {
-        for (int attempt = 1; ; attempt++) {
-            long sent = nanoTime.getAsLong();
-            long used = ledger.leaseNumber();
-            try {
-                LockOutcome reply = client.execute(intent, new LockRequest(holder, used, command));
-                if (used == 0 && ledger.hasLost(reply.lease().number())) {
-                    // A new leader continues a lease that its predecessor had declared expired but not yet dropped.
-                    drop(reply.lease().number());
-                    throw new FsException(Errno.ESTALE, "the lease had locks that this mount has given up");
-                }
-                ledger.update(sent, reply);
-                return reply;
-            } catch (FsException e) {
-                if (e.errno() != Errno.ESTALE) {
-                    throw e;
-                }
-                boolean again = used == 0
-                        ? command instanceof LockCommand.Acquire && attempt < BEGIN_ATTEMPTS
-                        : ledger.ended(used);
-                if (!again) {
-                    throw new FsException(Errno.ENOLCK, "lock lease " + used + " ended", e);
-                }
-                renewer.pause();
-            }
-        }
-    }
-
     /**
      * Sends a command that releases or cancels something. Returns empty if the lease has expired, which has released
      * all its locks.
@@ -345,7 +398,7 @@ final class ClusterLocks {
     @CanIgnoreReturnValue
     private Optional<LockOutcome> sendRelease(LockCommand command) {
         try {
-            return Optional.of(send(Intent.NONE, command));
+            return Optional.of(delegations.execute(Intent.NONE, command));
         } catch (FsException e) {
             if (e.errno() != Errno.ENOLCK) {
                 throw e;
@@ -368,13 +421,6 @@ final class ClusterLocks {
         keep();
     }
 
-    private void drop(long lease) {
-        LockRequest request = new LockRequest(holder, lease, new LockCommand.DropHolder());
-        while (client.execute(Intent.NONE, request).more()) {
-            LOG.debug("more locks to drop");
-        }
-    }
-
     /** Called when the mount closes. Releases all locks if the cluster can be reached. */
     void close() {
         long ending = ledger.endLease();
@@ -383,7 +429,7 @@ final class ClusterLocks {
             return;
         }
         try {
-            drop(ending);
+            sender.drop(ending);
         } catch (FsException e) {
             LOG.warn("releasing locks failed; they will expire with their lease: {}", e.getMessage());
         }

@@ -6,7 +6,9 @@ import io.dbfs.client.contents.LockFences;
 import io.dbfs.client.inode.AttributeService;
 import io.dbfs.client.inode.EofPageGuard;
 import io.dbfs.client.inode.OpenFile;
+import io.dbfs.client.inode.OpenFiles;
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.ClusterId;
@@ -36,11 +38,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * File locks, kept by the files' home clusters. A new owner sees everything the previous one wrote, because data is committed
- * before its lock is released. Thread-safe; blocks, but never for the time another owner holds a lock.
+ * File locks, which the files' home clusters keep or delegate. A new owner sees everything the previous one wrote, because
+ * data is committed before its lock leaves this mount. Thread-safe; blocks, but never for the time another owner holds a lock.
  */
 public final class FileLocks {
     private final long holder;
+    private final boolean requestsDelegations;
+    private final OpenFiles openFiles;
     private final LockTimeouts timeouts;
     private final Executor workers;
     private final ThreadFactory renewerThreads;
@@ -54,6 +58,8 @@ public final class FileLocks {
     /** {@code renewerThreads} creates the threads that renew leases; one runs per cluster while files there are locked. */
     public FileLocks(
             long holder,
+            boolean requestsDelegations,
+            OpenFiles openFiles,
             LockTimeouts timeouts,
             Executor workers,
             ThreadFactory renewerThreads,
@@ -63,6 +69,8 @@ public final class FileLocks {
             KeptStore store) {
         this.store = store;
         this.holder = holder;
+        this.requestsDelegations = requestsDelegations;
+        this.openFiles = openFiles;
         this.timeouts = timeouts;
         this.workers = workers;
         this.renewerThreads = renewerThreads;
@@ -83,11 +91,22 @@ public final class FileLocks {
                 id -> new ClusterLocks(
                         home.contents().locks(),
                         owners::settle,
+                        inode -> commit(home, inode),
+                        requestsDelegations,
                         holder,
                         timeouts,
                         workers,
                         renewerThreads,
                         new LockRecords(store, id)));
+    }
+
+    private void commit(HomeCluster home, InodeId inode) {
+        // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
+        home.contents().storeDeferred(inode);
+        OpenFile file = openFiles.get(inode);
+        if (file != null) {
+            file.writer().flush();
+        }
     }
 
     /** A handle that was taken over from an earlier daemon. */
@@ -99,6 +118,10 @@ public final class FileLocks {
      * @return releases the locks of owners that had ended; must run after the data that was written under them is committed
      */
     public Runnable restore(Map<HandleId, Reopened> open, Function<ClusterId, HomeCluster> homes) {
+        // Delegations come first, because the renewal of the lease can recall them.
+        List<LockRecords.InheritedDelegation> delegations = LockRecords.claimDelegations(store);
+        delegations.forEach(
+                inherited -> at(homes.apply(inherited.cluster())).delegations().restore(inherited));
         List<LockRecords.InheritedHold> holds = LockRecords.claimHolds(store);
         holds.stream()
                 .collect(Collectors.groupingBy(LockRecords.InheritedHold::cluster))
@@ -122,6 +145,8 @@ public final class FileLocks {
             }
         }
         return () -> {
+            delegations.forEach(
+                    inherited -> at(homes.apply(inherited.cluster())).returnInherited(inherited));
             ended.forEach((owner, cluster) -> at(homes.apply(cluster)).releaseInherited(owner));
             obsolete.forEach(KeptRecord::release);
             LockRecords.claimUnlocks(store)
@@ -144,11 +169,7 @@ public final class FileLocks {
     }
 
     public Optional<Lock> test(HomeCluster home, LockOwner owner, Lock lock) {
-        return owners.test(owner, lock, number -> ask(home, owner.inode(), number, lock));
-    }
-
-    private Optional<Lock> ask(HomeCluster home, InodeId inode, long number, Lock lock) {
-        return home.contents().locks().test(holder, inode, number, lock);
+        return owners.test(owner, lock, number -> at(home).test(new LockOwners.Owner(owner.inode(), number), lock));
     }
 
     /** If the handle was released in the meantime, {@link #closeHandle} must be called again. */
@@ -158,8 +179,14 @@ public final class FileLocks {
     }
 
     public void unlock(OpenFile file, LockOwner owner, Lock lock) {
+        ClusterLocks locks = clusters.get(file.identity().home());
         try {
-            file.writer().flush();
+            if (locks != null && locks.unlockBefore(file.inode(), file.writer().committed())) {
+                // Programs on other mounts may read the file without a lock.
+                file.writer().startFlush();
+            } else {
+                file.writer().flush();
+            }
         } finally {
             owners.unlock(owner, lock);
         }
@@ -204,9 +231,7 @@ public final class FileLocks {
 
         @Override
         public void commit() {
-            // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
-            home.contents().storeDeferred(file.inode());
-            file.writer().flush();
+            FileLocks.this.commit(home, file.inode());
         }
 
         @Override
@@ -225,8 +250,12 @@ public final class FileLocks {
         }
 
         @Override
-        public void granted(ContentsAttributes contents, long stamp) {
-            refresh(file, contents, stamp);
+        public void granted(LockEvents.Grant grant, long stamp) {
+            if (grant.local()) {
+                revalidate(file, grant.contents());
+            } else {
+                refresh(file, grant.contents(), stamp);
+            }
         }
     }
 
@@ -237,6 +266,18 @@ public final class FileLocks {
         eofPages.free(file);
         if (!kernelPages.keepAt(inode, contents.version())) {
             eofPages.dropAllPages(inode);
+        }
+    }
+
+    /**
+     * As {@link #refresh}, for a lock under a delegation. Only programs that take no locks can have changed the file since
+     * the delegation started, and their commits invalidate the cached attributes.
+     */
+    private void revalidate(OpenFile file, ContentsAttributes atDelegation) {
+        long version = stats.renew(file, atDelegation).version();
+        eofPages.free(file);
+        if (!kernelPages.keepAtLeast(file.inode(), version)) {
+            eofPages.dropAllPages(file.inode());
         }
     }
 

@@ -2,7 +2,7 @@ package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.lock.LockIdentities.Identity;
-import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -48,7 +48,7 @@ final class LockAttempt implements PendingLock {
         LockWait acquire(Intent intent, Identity owner);
 
         /** The lock was granted: drops outdated caches. */
-        void granted(ContentsAttributes contents);
+        void granted(LockEvents.Grant grant);
 
         /** Releases a lock that was granted after the attempt was abandoned. */
         void giveBack(Identity owner);
@@ -100,7 +100,7 @@ final class LockAttempt implements PendingLock {
         return interrupted;
     }
 
-    private void decide(@Nullable ContentsAttributes contents, @Nullable Throwable failure) {
+    private void decide(LockEvents.@Nullable Grant grant, @Nullable Throwable failure) {
         CompletableFuture<Void> returned;
         synchronized (this) {
             state = failure == null ? State.GRANTED : State.REFUSED;
@@ -110,8 +110,8 @@ final class LockAttempt implements PendingLock {
         try {
             if (returned != null) {
                 giveBack(returned);
-            } else if (contents != null) {
-                calls.granted(contents);
+            } else if (grant != null) {
+                calls.granted(grant);
             }
         } catch (RuntimeException e) {
             outcome = e;

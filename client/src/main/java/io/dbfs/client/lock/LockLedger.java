@@ -15,8 +15,14 @@ import io.dbfs.common.takeover.KeptRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -33,6 +39,12 @@ final class LockLedger {
     private static final Logger LOG = LoggerFactory.getLogger(LockLedger.class);
     private static final Duration HOLD_MAX = Duration.ofSeconds(2);
 
+    /**
+     * A delegation is used only this long after a renewal. That is longer than two renewals take, and shorter than a mirror
+     * needs to replace a cluster that has become unreachable.
+     */
+    private static final long CONFIRMED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final long holder;
     private final Executor workers;
     private final Runnable startRenewals;
@@ -48,6 +60,10 @@ final class LockLedger {
 
     @GuardedBy("this")
     private final LockHolds holds;
+
+    /** For each file, the pending commits of data that was written under delegated locks that are now released. */
+    @GuardedBy("this")
+    private final Map<InodeId, Set<CompletableFuture<Void>>> unlockedWrites = new HashMap<>();
 
     /** The last lease that has ended at the cluster. */
     @GuardedBy("this")
@@ -142,6 +158,47 @@ final class LockLedger {
     synchronized Optional<LockFence> fence(InodeId inode) {
         requireKept(inode);
         return isLocked(inode) ? Optional.of(new LockFence(holder, lease.number())) : Optional.empty();
+    }
+
+    /**
+     * Treats a file as locked until a commit is done, so that its data shares the fate of the lease, also after a takeover.
+     * Returns false if that lease has ended.
+     */
+    synchronized boolean fenceUntil(InodeId inode, long underLease, CompletableFuture<Void> committed) {
+        if (!lease.is(underLease)) {
+            return false;
+        }
+        if (!committed.isDone()
+                && unlockedWrites
+                        .computeIfAbsent(inode, first -> new HashSet<>())
+                        .add(committed)) {
+            Owner placeholder = new Owner(inode, LockOwners.NO_OWNER);
+            begin(placeholder);
+            end(placeholder, /* granted= */ true);
+            CompletableFuture<Void> unused = committed.thenRun(() -> unfence(placeholder, committed));
+        }
+        return true;
+    }
+
+    /** A loss needs no further report, because the writer has recorded it for fsync and close. */
+    private synchronized void unfence(Owner placeholder, CompletableFuture<Void> committed) {
+        Set<CompletableFuture<Void>> pending = Objects.requireNonNull(unlockedWrites.get(placeholder.inode()));
+        pending.remove(committed);
+        if (pending.isEmpty()) {
+            unlockedWrites.remove(placeholder.inode());
+            owners.takeLost(placeholder);
+            forget(placeholder, owners.grants(placeholder));
+        }
+    }
+
+    /** Returns whether this lease is valid and was renewed recently enough for decisions under a delegation. */
+    synchronized boolean isConfirmed(long which, long nowNanos) {
+        return lease.is(which) && lease.validUntilNanos() - nowNanos > 0 && nowNanos - renewedNanos() < CONFIRMED_NANOS;
+    }
+
+    /** See {@link LockOwners#holdsAny}. */
+    synchronized boolean holdsLocks(long ownerNumber) {
+        return owners.holdsAny(ownerNumber);
     }
 
     synchronized List<LockWait> waiting() {
@@ -311,7 +368,7 @@ final class LockLedger {
         for (LockEvents.Grant grant : grants) {
             LockWait wait = granted(grant);
             if (wait != null) {
-                workers.execute(() -> wait.granted().complete(grant.contents()));
+                workers.execute(() -> wait.granted().complete(grant));
             }
         }
     }
@@ -327,9 +384,19 @@ final class LockLedger {
         return wait;
     }
 
-    /** If the lock was granted before the cancellation, the next renewal returns the grant and ends the wait. */
+    /** See {@link LockWaits#beginCancel}. */
+    synchronized boolean beginCancel(LockWait wait) {
+        return waits.beginCancel(wait);
+    }
+
+    private synchronized Optional<LockEvents.Grant> cancelledTooLate(LockWait wait) {
+        return waits.cancelledTooLate(wait);
+    }
+
+    /** If the lock was granted before the cancellation, the report of that grant ends the wait. */
     void cancelled(LockWait wait, LockOutcome reply) {
         if (reply.result() == LockOutcome.Result.GRANTED_BEFORE) {
+            grant(cancelledTooLate(wait).stream().toList());
             return;
         }
         if (remove(wait)) {

@@ -9,6 +9,9 @@ import java.util.Set;
 
 /** The owners that hold or request locks at one cluster, and those that lost theirs. Guarded by its owner. */
 final class LockOwners {
+    /** A number that is never assigned to a program. */
+    static final long NO_OWNER = 0;
+
     private final Map<Owner, Uses> owners = new HashMap<>();
     /** Owners that lost their locks and have not been notified yet. */
     private final Set<Owner> lost = new HashSet<>();
@@ -18,6 +21,9 @@ final class LockOwners {
 
     /** The number of owners in {@link #lost} for each file. Every read and write asks for it. */
     private final Map<InodeId, Integer> lostByFile = new HashMap<>();
+
+    /** The number of files in which each owner has granted locks. */
+    private final Map<Long, Integer> filesByOwner = new HashMap<>();
 
     /** An owner in one file. */
     record Owner(InodeId inode, long id) {}
@@ -42,7 +48,7 @@ final class LockOwners {
         }
         uses.pending--;
         if (granted && uses.grants++ == 0) {
-            count(holdersByFile, owner, 1);
+            countHolder(owner, 1);
         }
         if (uses.pending == 0 && uses.grants == 0) {
             owners.remove(owner);
@@ -72,7 +78,7 @@ final class LockOwners {
         if (uses != null && uses.pending == 0 && uses.grants == grants) {
             owners.remove(owner);
             if (grants > 0) {
-                count(holdersByFile, owner, -1);
+                countHolder(owner, -1);
             }
         }
     }
@@ -91,17 +97,23 @@ final class LockOwners {
         return holdersByFile.containsKey(inode);
     }
 
+    /** Whether the owner with this number may hold a lock on any file. */
+    boolean holdsAny(long number) {
+        return filesByOwner.containsKey(number);
+    }
+
     /** Marks all locks as lost. */
     void loseAll() {
         owners.forEach((owner, uses) -> {
             if (uses.grants > 0) {
                 if (lost.add(owner)) {
-                    count(lostByFile, owner, 1);
+                    count(lostByFile, owner.inode(), 1);
                 }
                 uses.grants = 0;
             }
         });
         holdersByFile.clear();
+        filesByOwner.clear();
         owners.values().removeIf(uses -> uses.pending == 0);
     }
 
@@ -122,12 +134,17 @@ final class LockOwners {
     boolean takeLost(Owner owner) {
         boolean wasLost = lost.remove(owner);
         if (wasLost) {
-            count(lostByFile, owner, -1);
+            count(lostByFile, owner.inode(), -1);
         }
         return wasLost;
     }
 
-    private static void count(Map<InodeId, Integer> counts, Owner owner, int change) {
-        counts.merge(owner.inode(), change, (old, added) -> old + added == 0 ? null : old + added);
+    private void countHolder(Owner owner, int change) {
+        count(holdersByFile, owner.inode(), change);
+        count(filesByOwner, owner.id(), change);
+    }
+
+    private static <K> void count(Map<K, Integer> counts, K key, int change) {
+        counts.merge(key, change, (old, added) -> old + added == 0 ? null : old + added);
     }
 }

@@ -22,6 +22,7 @@ final class LockRenewals implements LockRenewer.Work {
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(4);
 
     private final LockLedger ledger;
+    private final Delegations delegations;
     private final LocksClient client;
     private final DeferredReleases deferred;
     private final Runnable onExpired;
@@ -31,6 +32,7 @@ final class LockRenewals implements LockRenewer.Work {
 
     LockRenewals(
             LockLedger ledger,
+            Delegations delegations,
             LocksClient client,
             DeferredReleases deferred,
             Runnable onExpired,
@@ -38,6 +40,7 @@ final class LockRenewals implements LockRenewer.Work {
             LongSupplier nanoTime,
             Executor workers) {
         this.ledger = ledger;
+        this.delegations = delegations;
         this.deferred = deferred;
         this.onExpired = onExpired;
         this.settle = settle;
@@ -48,24 +51,29 @@ final class LockRenewals implements LockRenewer.Work {
 
     @Override
     public boolean isIdle() {
-        return deferred.isEmpty() && ledger.isIdle();
+        return hasNothingToSend() && ledger.isIdle();
     }
 
     @Override
     public boolean endIfIdle() {
-        return deferred.isEmpty() && ledger.endIfIdle();
+        return hasNothingToSend() && ledger.endIfIdle();
+    }
+
+    private boolean hasNothingToSend() {
+        return deferred.isEmpty() && delegations.isEmpty();
     }
 
     @Override
     public Round round() {
         deferred.sendReady();
+        delegations.returnIdle();
         long sent = nanoTime.getAsLong();
         LockLedger.Due renewal = ledger.renewal(sent);
         if (renewal == null) {
-            return deferred.isEmpty() ? Round.OVER : Round.FAILED;
+            return hasNothingToSend() ? Round.OVER : Round.FAILED;
         }
         // Renewals continue after the lease has expired here, because only the cluster can end it.
-        Round round = ask(renewal.request(), sent, RENEWAL_TIMEOUT);
+        Round round = ask(renewal.request().without(delegations::isQueuedHere), sent, RENEWAL_TIMEOUT);
         if (round == Round.FAILED && nanoTime.getAsLong() - renewal.validUntilNanos() >= 0) {
             onExpired.run();
         }
@@ -88,7 +96,7 @@ final class LockRenewals implements LockRenewer.Work {
             LockEvents news = client.keep(request, timeout);
             ledger.renewed(request.lease(), sent);
             ledger.grant(news.grants());
-            news.inquiries().forEach(inquiry -> workers.execute(() -> settle(inquiry)));
+            news.inquiries().forEach(inquiry -> answer(inquiry, request.lease()));
             return Round.RENEWED;
         } catch (FsException e) {
             if (e.errno() == Errno.ESTALE) {
@@ -101,6 +109,14 @@ final class LockRenewals implements LockRenewer.Work {
             }
             LOG.warn("renewing file locks failed; they can be lost if this lasts for `lock_lease`: {}", e.getMessage());
             return Round.FAILED;
+        }
+    }
+
+    private void answer(LockEvents.Inquiry inquiry, long lease) {
+        if (inquiry.delegation() == 0) {
+            workers.execute(() -> settle(inquiry));
+        } else {
+            delegations.recall(inquiry.inode(), inquiry.delegation(), lease, () -> settle.accept(inquiry.inode()));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.rpc.request.SlowWait;
@@ -16,7 +16,7 @@ final class LockWait {
     private final long ticket;
     private final Lock lock;
     private final long sinceNanos;
-    private final CompletableFuture<ContentsAttributes> granted = new CompletableFuture<>();
+    private final CompletableFuture<LockEvents.Grant> granted = new CompletableFuture<>();
 
     /** The current holder of the lock, once it has been looked up. */
     private volatile Optional<LockHolder> holder = Optional.empty();
@@ -33,13 +33,12 @@ final class LockWait {
         return owner;
     }
 
-    /** The request's ticket in the cluster's queue; 0 if it was granted at once. */
+    /** The request's ticket in the file's queue; 0 if it was granted at once. */
     long ticket() {
         return ticket;
     }
 
-    /** Completes with the file's attributes at the time of the grant. */
-    CompletableFuture<ContentsAttributes> granted() {
+    CompletableFuture<LockEvents.Grant> granted() {
         return granted;
     }
 

@@ -1,6 +1,6 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.common.buffer.HeapBudget;
 import java.util.concurrent.Future;
 
@@ -25,5 +25,5 @@ interface LockedFile {
     long stamp();
 
     /** The lock was granted: drops outdated caches. */
-    void granted(ContentsAttributes contents, long stamp);
+    void granted(LockEvents.Grant grant, long stamp);
 }

@@ -1,8 +1,8 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.lock.LockIdentities.Identity;
-import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -33,9 +33,6 @@ final class OwnerLocks {
 
     /** How long a refused lock request waits for closed locks to be released. */
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(10);
-
-    /** A number that is never assigned to an owner. */
-    private static final long NO_OWNER = 0;
 
     private final Executor workers;
     private final LockIdentities identities;
@@ -70,7 +67,7 @@ final class OwnerLocks {
         long number = identities
                 .find(owner, lock.flock())
                 .map(identity -> identity.owner().id())
-                .orElse(NO_OWNER);
+                .orElse(LockOwners.NO_OWNER);
         long before = endings.changes(owner.inode());
         Optional<Lock> conflict = ask.apply(number);
         return conflict.isPresent() && settle(owner.inode(), before) ? ask.apply(number) : conflict;
@@ -92,7 +89,9 @@ final class OwnerLocks {
 
         @Override
         public LockWait acquire(Intent intent, Identity owner) {
-            file.commit();
+            if (file.locks().delegations().usable(owner.owner().inode()).isEmpty()) {
+                file.commit();
+            }
             LockCommand.Acquire request =
                     new LockCommand.Acquire(owner.owner().inode(), owner.owner().id(), lock, waits);
             long before = endings.changes(owner.owner().inode());
@@ -109,8 +108,8 @@ final class OwnerLocks {
         }
 
         @Override
-        public void granted(ContentsAttributes contents) {
-            file.granted(contents, stamp);
+        public void granted(LockEvents.Grant grant) {
+            file.granted(grant, stamp);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.connection.LocksClient;
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.common.FsException;
 import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
@@ -18,13 +18,13 @@ final class SlowLockWaits {
     private static final int HOLDERS_ASKED_MAX = 10;
 
     private final LockLedger ledger;
-    private final LocksClient client;
+    private final Delegations delegations;
     private final LongSupplier nanoTime;
     private final Executor workers;
 
-    SlowLockWaits(LockLedger ledger, LocksClient client, LongSupplier nanoTime, Executor workers) {
+    SlowLockWaits(LockLedger ledger, Delegations delegations, LongSupplier nanoTime, Executor workers) {
         this.ledger = ledger;
-        this.client = client;
+        this.delegations = delegations;
         this.nanoTime = nanoTime;
         this.workers = workers;
     }
@@ -50,8 +50,7 @@ final class SlowLockWaits {
 
     private void findHolder(LockWait wait) {
         try {
-            wait.heldBy(client.holderOf(
-                    ledger.holder(), wait.owner().inode(), wait.owner().id(), wait.lock()));
+            wait.heldBy(delegations.test(wait.owner(), wait.lock()).flatMap(LockConflict::holder));
         } catch (FsException e) {
             LOG.debug("who has the lock that {} waits for is not known: {}", wait.owner(), e.getMessage());
         }

@@ -15,9 +15,17 @@ public record LockEvents(List<Grant> grants, List<Inquiry> inquiries) {
         inquiries = List.copyOf(inquiries);
     }
 
-    /** A granted request, and the current attributes of its file. */
-    public record Grant(long ticket, ContentsAttributes contents) {}
+    /**
+     * A granted request, and the attributes of its file.
+     *
+     * @param local whether this mount has granted it; the attributes are then from the start of the delegation
+     */
+    public record Grant(long ticket, ContentsAttributes contents, boolean local) {}
 
-    /** Another mount's request conflicts with locks of this one, whose files may already be closed. */
-    public record Inquiry(long id, InodeId inode) {}
+    /**
+     * Another mount's request conflicts with locks of this one, whose files may already be closed.
+     *
+     * @param delegation the delegation to return, or 0
+     */
+    public record Inquiry(long id, InodeId inode, long delegation) {}
 }

@@ -1,5 +1,7 @@
 package io.dbfs.client.model;
 
+import io.dbfs.machine.lock.MountLocks;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param file the locked file's current attributes; null if the command affects several. See {@link #contents}
  * @param more more locks remain to be released: repeat the command
  * @param retry the conflicting locks are gone by now: repeat the command once
+ * @param delegation the ID of the file's delegation if this mount has it, or 0
+ * @param delegatedLocks the locks of the file if this command has started the delegation
  */
 public record LockOutcome(
         Result result,
@@ -18,7 +22,9 @@ public record LockOutcome(
         boolean ownerHolds,
         @Nullable ContentsAttributes file,
         boolean more,
-        boolean retry) {
+        boolean retry,
+        long delegation,
+        Optional<MountLocks> delegatedLocks) {
     /**
      * The current attributes of the locked file.
      *
@@ -35,6 +41,10 @@ public record LockOutcome(
         DONE,
         /** The range conflicts with another owner's lock, and the request does not wait. */
         BUSY,
+        /** The request must be repeated, usually because a delegation is being recalled. */
+        UNDECIDED,
+        /** This mount has granted the lock itself. The attributes are from the start of its delegation. */
+        GRANTED_HERE,
         WAITING,
         /** Nothing to cancel: the lock had been granted. */
         GRANTED_BEFORE

@@ -3,6 +3,7 @@ package io.dbfs.client.model;
 import io.dbfs.common.InodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Renews a mount's lock lease and long-polls for lock events.
@@ -17,4 +18,10 @@ public record LockRenewal(long holder, long lease, List<Waiting> waiting, Durati
 
     /** A queued request for a file. */
     public record Waiting(InodeId inode, long ticket) {}
+
+    /** Returns this renewal without some of its requests. */
+    public LockRenewal without(Predicate<Waiting> omitted) {
+        return new LockRenewal(
+                holder, lease, waiting.stream().filter(omitted.negate()).toList(), holdFor);
+    }
 }

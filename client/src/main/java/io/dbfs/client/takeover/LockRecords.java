@@ -8,6 +8,8 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.takeover.KeptRecord;
 import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.common.takeover.RecordKind;
+import io.dbfs.machine.lock.MountLocks;
+import io.dbfs.proto.KeptDelegation;
 import io.dbfs.proto.KeptLockHold;
 import io.dbfs.proto.KeptLockOwner;
 import io.dbfs.proto.ReleaseLock;
@@ -18,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the owners of file locks at one cluster, and which of them hold locks. The ranges are not kept, because the cluster has them.
- * Thread-safe.
+ * Keeps the owners of file locks at one cluster, and which of them hold locks. Ranges are kept only for delegated files,
+ * because the cluster has the others. Thread-safe.
  */
 public record LockRecords(KeptStore store, ClusterId cluster) {
 
@@ -42,6 +44,22 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
 
     /** An unlock that an earlier daemon has deferred. */
     public record InheritedUnlock(ClusterId cluster, LockCommand.Release request, KeptRecord record) {}
+
+    /** A delegation of an earlier daemon, which that may already have returned. */
+    public record InheritedDelegation(
+            ClusterId cluster, InodeId inode, long id, long lease, MountLocks locks, KeptRecord record) {}
+
+    public KeptRecord delegated(InodeId inode, long id, long lease, MountLocks locks) {
+        if (!store.isKept()) {
+            return KeptRecord.NONE;
+        }
+        KeptDelegation message = KeptDelegation.newBuilder()
+                .setCluster(cluster.value())
+                .setLease(lease)
+                .setLocks(locks.toMessage())
+                .build();
+        return store.add(RecordKind.DELEGATION, inode.value(), id, message);
+    }
 
     public KeptRecord mapped(Mapping mapping) {
         KeptLockOwner.Builder owner = KeptLockOwner.newBuilder()
@@ -118,6 +136,22 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
                             record.key(),
                             hold.getLease(),
                             Duration.ofMillis(hold.getLeaseMillis()),
+                            record);
+                })
+                .toList();
+    }
+
+    /** As {@link #claimMappings}. The delegations of one file are in the order in which they started. */
+    public static List<InheritedDelegation> claimDelegations(KeptStore store) {
+        return claim(store, RecordKind.DELEGATION)
+                .map(record -> {
+                    KeptDelegation kept = record.parse(KeptDelegation.parser());
+                    return new InheritedDelegation(
+                            new ClusterId(kept.getCluster()),
+                            new InodeId(record.owner()),
+                            record.key(),
+                            kept.getLease(),
+                            MountLocks.of(MountLocks.THIS_MOUNT, kept.getLocks()),
                             record);
                 })
                 .toList();

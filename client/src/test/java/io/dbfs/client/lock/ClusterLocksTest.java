@@ -1,10 +1,13 @@
 package io.dbfs.client.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.lock.LockOwners.Owner;
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -14,9 +17,11 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.takeover.Intent;
 import io.dbfs.common.takeover.KeptStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +46,8 @@ final class ClusterLocksTest {
         ClusterLocks locks = new ClusterLocks(
                 cluster,
                 inode -> {},
+                inode -> {},
+                false,
                 7,
                 timeouts,
                 Runnable::run,
@@ -61,6 +68,18 @@ final class ClusterLocksTest {
         } finally {
             locks.close();
         }
+    }
+
+    @Test
+    void aCancelledRequestIsNotGrantedByARenewalThatOvertakesTheReply() {
+        LockLedger ledger =
+                new LockLedger(7, Runnable::run, () -> {}, new LockRecords(KeptStore.NONE, new ClusterId(1)));
+        LockWait wait = new LockWait(cancelled -> {}, new Owner(FILE, 1), 9, HeldRanges.WHOLE_FILE, 0);
+        ledger.begin(wait.owner());
+        assertTrue(ledger.enter(wait, false, 0));
+        assertTrue(ledger.beginCancel(wait));
+        ledger.grant(List.of(new LockEvents.Grant(9, ContentsAttributes.none(FILE), false)));
+        assertFalse(wait.granted().isDone());
     }
 
     private static LockWait acquire(ClusterLocks locks, long owner) {

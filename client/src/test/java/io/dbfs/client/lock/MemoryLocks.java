@@ -3,6 +3,7 @@ package io.dbfs.client.lock;
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockConflict;
 import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockOutcome;
 import io.dbfs.client.model.LockRenewal;
@@ -10,7 +11,6 @@ import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
@@ -83,7 +83,9 @@ final class MemoryLocks implements LocksClient {
                 held.containsValue(owner),
                 CONTENTS,
                 false,
-                false);
+                false,
+                0,
+                Optional.empty());
     }
 
     private LockOutcome.Result acquire(Place place, long owner, boolean waits) {
@@ -115,13 +117,8 @@ final class MemoryLocks implements LocksClient {
     }
 
     @Override
-    public Optional<Lock> test(long holder, InodeId inode, long owner, Lock lock) {
+    public Optional<LockConflict> test(long holder, InodeId inode, long owner, Lock lock) {
         throw new UnsupportedOperationException("F_GETLK");
-    }
-
-    @Override
-    public Optional<LockHolder> holderOf(long holder, InodeId inode, long owner, Lock lock) {
-        return Optional.empty();
     }
 
     @Override
@@ -147,7 +144,7 @@ final class MemoryLocks implements LocksClient {
         answers = false;
         List<LockEvents.Grant> grants = renewal.waiting().stream()
                 .filter(waiting -> queue.stream().noneMatch(other -> other.ticket() == waiting.ticket()))
-                .map(granted -> new LockEvents.Grant(granted.ticket(), CONTENTS))
+                .map(granted -> new LockEvents.Grant(granted.ticket(), CONTENTS, false))
                 .toList();
         return new LockEvents(grants, List.of());
     }

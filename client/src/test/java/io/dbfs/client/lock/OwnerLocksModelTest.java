@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.lock.MemoryLocks.Place;
-import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
@@ -100,6 +100,8 @@ final class OwnerLocksModelTest {
     private final ClusterLocks clusterLocks = new ClusterLocks(
             cluster,
             inode -> {},
+            inode -> {},
+            false,
             7,
             new LockTimeouts(Duration.ofSeconds(30), false, () -> 0L),
             tasks::add,
@@ -142,7 +144,7 @@ final class OwnerLocksModelTest {
         }
 
         @Override
-        public void granted(ContentsAttributes contents, long stamp) {
+        public void granted(LockEvents.Grant grant, long stamp) {
             // Nothing is cached.
         }
     };

@@ -39,7 +39,8 @@ final class LockRules {
             case RELEASE -> requireFile(request, request.getRelease().getInode(), caller);
             case RELEASE_OWNER -> requireFile(request, request.getReleaseOwner().getInode(), caller);
             case CANCEL_WAIT -> requireFile(request, request.getCancelWait().getInode(), caller);
-            case DROP_HOLDER -> {}
+            // These affect only what the session already has, even if the file has been deleted.
+            case DROP_HOLDER, RETURN_DELEGATION -> {}
             case REQUEST_NOT_SET -> throw new FsException(Errno.EOPNOTSUPP, "lock request unknown to this version");
         }
         LockRequest.Builder checked =

@@ -2,6 +2,7 @@ package io.dbfs.cluster.contents;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.cluster.contents.state.ContentsState;
+import io.dbfs.cluster.contents.state.LockTables;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;
 import io.dbfs.common.FsException;
@@ -80,6 +81,10 @@ public final class ContentsMachine implements StateMachine {
         ClusterRecordCommands.restored(state);
         ChunkTimelineCommands.restored(state);
         MirrorCommands.restored(state);
+        if (changes.at().level() >= FeatureLevel.RELEASE_0_4) {
+            // A mount that could renew its lease would keep using delegations that the backup does not have.
+            LockTables.clear(changes);
+        }
         state.flush();
     }
 

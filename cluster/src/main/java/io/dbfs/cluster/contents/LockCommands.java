@@ -3,14 +3,15 @@ package io.dbfs.cluster.contents;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ContentsTables;
-import io.dbfs.cluster.contents.state.FileLock;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
-import io.dbfs.cluster.contents.state.LockTable;
 import io.dbfs.cluster.contents.state.LockTables;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.FileLock.Owner;
+import io.dbfs.machine.lock.LockTable;
+import io.dbfs.machine.lock.MountLocks;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.CancelWait;
 import io.dbfs.proto.FileAttributes;
@@ -22,6 +23,7 @@ import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
 import io.dbfs.proto.ReleaseLock;
 import io.dbfs.proto.ReleaseOwner;
+import io.dbfs.proto.ReturnDelegation;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,6 +61,7 @@ final class LockCommands {
             case RELEASE -> release(request.getRelease());
             case RELEASE_OWNER -> releaseOwner(request.getReleaseOwner());
             case CANCEL_WAIT -> cancel(request.getCancelWait());
+            case RETURN_DELEGATION -> endDelegation(request.getReturnDelegation());
             case DROP_HOLDER, REQUEST_NOT_SET -> throw new IllegalStateException("lock request of a newer version");
         }
     }
@@ -101,25 +104,56 @@ final class LockCommands {
         InodeId inode = Files.requireInode(acquire.getInode());
         FileLock wanted = FileLock.of(owner(acquire.getOwner()), acquire.getRange());
         LockTable table = tables.of(inode);
-        if (wanted.flock()) {
-            // Converting a flock releases it first: otherwise two shared holders that both upgrade would deadlock.
-            table.release(wanted.owner(), /* flock= */ true, wanted.start(), wanted.end());
-        }
-        if (table.conflict(wanted).isEmpty()) {
-            table.grant(wanted);
+        if (table.tryGrant(wanted)) {
             reply.setResult(LockResult.DONE);
             beginLease();
-        } else if (acquire.getWait()) {
-            if (!wanted.flock() && tables.wouldDeadlock(table, wanted)) {
-                throw new FsException(Errno.EDEADLK, "the lock would wait for its own owner");
+            if (acquire.getDelegate()) {
+                delegate(table);
             }
-            table.enqueue(number, wanted);
-            reply.setResult(LockResult.WAITING).setTicket(number);
-            beginLease();
+        } else if (acquire.getWait()) {
+            enqueue(table, wanted);
         } else {
-            reply.setResult(LockResult.BUSY);
+            reply.setResult(LockResult.BUSY)
+                    .setUndecided(table.delegateOtherThan(request.getHolder()).isPresent());
         }
         finish(inode, table, wanted.owner());
+    }
+
+    private void enqueue(LockTable table, FileLock wanted) {
+        switch (DeadlockSearch.run(state.changes(), table, wanted)) {
+            case DEADLOCK -> throw new FsException(Errno.EDEADLK, "the lock would wait for its own owner");
+            case UNKNOWN -> reply.setResult(LockResult.BUSY).setUndecided(true);
+            case NONE -> {
+                table.enqueue(number, wanted);
+                reply.setResult(LockResult.WAITING).setTicket(number);
+                beginLease();
+            }
+        }
+    }
+
+    private void delegate(LockTable table) {
+        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4 && table.canDelegateTo(request.getHolder())) {
+            table.delegateTo(new LockTable.Delegate(request.getHolder(), number));
+            reply.setDelegatedLocks(MountLocks.of(table).toMessage());
+        }
+    }
+
+    /** The reply says nothing about the file, because the request needs no capability. */
+    private void endDelegation(ReturnDelegation returned) {
+        InodeId inode = Files.requireInode(returned.getInode());
+        LockTable table = tables.of(inode);
+        if (!table.delegate()
+                .equals(Optional.of(new LockTable.Delegate(request.getHolder(), returned.getDelegation())))) {
+            return;
+        }
+        if (returned.hasLocks()) {
+            MountLocks locks = MountLocks.of(request.getHolder(), returned.getLocks());
+            table.endDelegation(locks.held(), locks.waiting());
+        } else {
+            table.endDelegation();
+        }
+        grant(inode, table);
+        tables.save(inode, table);
     }
 
     private void release(ReleaseLock release) {
@@ -185,6 +219,9 @@ final class LockCommands {
     private void finish(InodeId inode, LockTable table, Owner owner) {
         grant(inode, table);
         tables.save(inode, table);
+        table.delegate()
+                .filter(mount -> mount.holder() == request.getHolder())
+                .ifPresent(mount -> reply.setDelegation(mount.delegation()));
         reply.setOwnerHolds(table.holds(owner))
                 .setAttributes(state.file(inode)
                         .map(FileRecord::getAttributes)
@@ -194,17 +231,12 @@ final class LockCommands {
     }
 
     private void grant(InodeId inode, LockTable table) {
-        // A grant can downgrade its owner's write lock, which unblocks requests that were passed over before it.
         boolean repeats = state.changes().at().level() >= FeatureLevel.RELEASE_0_3;
-        List<LockTable.Waiting> round;
-        do {
-            round = table.grantWaiting();
-            for (LockTable.Waiting granted : round) {
-                reply.addGrants(LockGrant.newBuilder()
-                        .setHolder(granted.wanted().owner().holder())
-                        .setInode(inode.value())
-                        .setTicket(granted.ticket()));
-            }
-        } while (repeats && !round.isEmpty());
+        for (LockTable.Waiting granted : repeats ? table.grantAllWaiting() : table.grantWaiting()) {
+            reply.addGrants(LockGrant.newBuilder()
+                    .setHolder(granted.wanted().owner().holder())
+                    .setInode(inode.value())
+                    .setTicket(granted.ticket()));
+        }
     }
 }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks mounts that hold a conflicting lock to release it if the file is closed by now. A mount receives an inquiry with the reply
- * to its next KeepLocks. Unsent inquiries about one file are merged. Thread-safe.
+ * Asks mounts that hold a conflicting lock to release it if the file is closed by now, and recalls delegations. A
+ * mount receives an inquiry with the reply to its next KeepLocks. Unsent inquiries about one file are merged. Thread-safe.
  */
 final class LockInquiries {
     /** A mount that does not answer within this time is taken to still need the lock. */
@@ -39,10 +39,15 @@ final class LockInquiries {
     private static final class Inquiry {
         private final long holder;
         private final InodeId inode;
+
+        /** The delegation that is recalled, or 0. */
+        private final long delegation;
+
         private final CompletableFuture<Void> answer = new CompletableFuture<>();
         private boolean sent;
 
-        Inquiry(long holder, InodeId inode) {
+        Inquiry(long holder, InodeId inode, long delegation) {
+            this.delegation = delegation;
             this.holder = holder;
             this.inode = inode;
         }
@@ -69,17 +74,27 @@ final class LockInquiries {
 
     /** Completes when the mount has answered or timed out; at once if it does not support inquiries. */
     CompletableFuture<Void> ask(long holder, InodeId inode) {
-        Inquiry inquiry = inquiry(holder, inode);
+        return recall(holder, inode, 0);
+    }
+
+    /** As {@link #ask}. The mount answers by returning the delegation. */
+    CompletableFuture<Void> recall(long holder, InodeId inode, long delegation) {
+        Inquiry inquiry = inquiry(holder, inode, delegation);
         return inquiry == null ? CompletableFuture.completedFuture(null) : inquiry.answer;
     }
 
-    private synchronized @Nullable Inquiry inquiry(long holder, InodeId inode) {
+    private synchronized @Nullable Inquiry inquiry(long holder, InodeId inode, long delegation) {
         if (!supported.getOrDefault(holder, true)) {
             return null;
         }
         int unanswered = 0;
         for (Inquiry other : pending.values()) {
-            if (other.holder == holder && other.inode.equals(inode) && !other.sent) {
+            // A recall that was sent is shared too. It is repeated after its timeout.
+            if (other.holder == holder
+                    && other.inode.equals(inode)
+                    && other.delegation == delegation
+                    && (!other.sent || delegation != 0)
+                    && !other.answer.isDone()) {
                 return other;
             }
             unanswered += other.holder == holder ? 1 : 0;
@@ -87,7 +102,7 @@ final class LockInquiries {
         if (unanswered >= PENDING_MAX) {
             return null;
         }
-        Inquiry inquiry = new Inquiry(holder, inode);
+        Inquiry inquiry = new Inquiry(holder, inode, delegation);
         long id = ++lastId;
         pending.put(id, inquiry);
         var unused = inquiry.answer
@@ -109,6 +124,7 @@ final class LockInquiries {
                 taken.add(SettleInquiry.newBuilder()
                         .setId(id)
                         .setInode(inquiry.inode.value())
+                        .setDelegation(inquiry.delegation)
                         .build());
             }
         });
@@ -124,5 +140,21 @@ final class LockInquiries {
         if (inquiry != null && inquiry.holder == holder) {
             inquiry.answer.complete(null);
         }
+    }
+
+    /** Completes the recall of a delegation that the mount has returned. */
+    void returned(long holder, long delegation) {
+        List<Inquiry> recalls;
+        synchronized (this) {
+            recalls = pending.values().stream()
+                    .filter(inquiry -> inquiry.holder == holder && inquiry.delegation == delegation)
+                    .toList();
+        }
+        recalls.forEach(inquiry -> inquiry.answer.complete(null));
+    }
+
+    /** Returns whether the next poll of a mount has an inquiry to deliver. */
+    synchronized boolean hasUnsent(long holder) {
+        return pending.values().stream().anyMatch(inquiry -> inquiry.holder == holder && !inquiry.sent);
     }
 }

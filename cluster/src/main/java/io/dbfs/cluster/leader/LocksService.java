@@ -6,6 +6,9 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.concurrent.RunningClock;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.lock.LockTable;
+import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.DropHolder;
 import io.dbfs.proto.GrantedTicket;
 import io.dbfs.proto.KeepLocksReply;
@@ -13,6 +16,7 @@ import io.dbfs.proto.KeepLocksRequest;
 import io.dbfs.proto.ListLocksReply;
 import io.dbfs.proto.ListLocksRequest;
 import io.dbfs.proto.LockHolderRecord;
+import io.dbfs.proto.LockMode;
 import io.dbfs.proto.LockRange;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
@@ -48,11 +52,13 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     private final LockLeases leases;
     private final LockPolls polls = new LockPolls();
     private final LockInquiries inquiries = new LockInquiries();
+    private final LockSharing sharing;
     private final int leaseMillis;
 
     LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
         this.group = group;
         this.replies = replies;
+        this.sharing = new LockSharing(nanoClock);
         this.leases = new LockLeases(lease, new RunningClock(nanoClock));
         this.leaseMillis = Math.toIntExact(lease.toMillis());
     }
@@ -136,21 +142,77 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         if (!request.hasDropHolder()) {
             requireLease(request.getHolder());
         }
-        return group.lock(request).thenCompose(outcome -> {
+        if (request.hasReturnDelegation() && group.leads() && group.group().featureLevel() < FeatureLevel.RELEASE_0_4) {
+            throw new FsException(Errno.ESTALE, "this cluster has no delegations until its upgrade is finalized");
+        }
+        return group.lock(withBackoff(request)).thenCompose(outcome -> {
             polls.wake(outcome.getGrantsList());
             LockReply.Builder reply = outcome.toBuilder().clearGrants().setLeaseMillis(leaseMillis);
-            if (outcome.getResult() != LockResult.BUSY) {
-                return CompletableFuture.completedFuture(reply.build());
+            if (outcome.getResult() == LockResult.BUSY) {
+                return busy(request.getHolder(), request.getAcquire(), reply);
             }
-            OwnedLock wanted = wanted(
-                    request.getHolder(),
-                    request.getAcquire().getOwner(),
-                    request.getAcquire().getRange());
-            InodeId inode = InodeId.of(request.getAcquire().getInode());
-            return releaseStale(inode, wanted)
-                    .thenApply(stale ->
-                            reply.setRetry(stale && isFree(inode, wanted)).build());
+            if (outcome.getResult() == LockResult.WAITING) {
+                CompletableFuture<Void> unused =
+                        recall(InodeId.of(request.getAcquire().getInode()), request.getHolder());
+            } else if (request.hasReturnDelegation()) {
+                inquiries.returned(
+                        request.getHolder(), request.getReturnDelegation().getDelegation());
+            }
+            return CompletableFuture.completedFuture(reply.build());
         });
+    }
+
+    /** Removes the request for a delegation if other mounts also lock the file. */
+    private LockRequest withBackoff(LockRequest request) {
+        if (!request.hasAcquire()) {
+            return request;
+        }
+        AcquireLock acquire = request.getAcquire();
+        sharing.used(acquire.getInode(), request.getHolder());
+        return acquire.getDelegate() && sharing.isShared(acquire.getInode())
+                ? request.toBuilder()
+                        .setAcquire(acquire.toBuilder().clearDelegate())
+                        .build()
+                : request;
+    }
+
+    private CompletableFuture<LockReply> busy(long holder, AcquireLock acquire, LockReply.Builder reply) {
+        InodeId inode = InodeId.of(acquire.getInode());
+        if (acquire.getDelegate()) {
+            // The mount holds back its other requests for this file, so the reply must not wait for another mount.
+            CompletableFuture<Void> unused = recall(inode, holder);
+            return CompletableFuture.completedFuture(reply.setUndecided(true).build());
+        }
+        if (reply.getUndecided()) {
+            // Mounts of earlier releases only know `retry`.
+            return recall(inode, holder)
+                    .thenApply(returned -> reply.setRetry(true).build());
+        }
+        OwnedLock wanted = wanted(holder, acquire.getOwner(), acquire.getRange());
+        return releaseStale(inode, wanted)
+                .thenApply(
+                        stale -> reply.setRetry(stale && isFree(inode, wanted)).build());
+    }
+
+    /** Recalls the file's delegation unless {@code requester} has it. Completes after its return, or after a few seconds. */
+    private CompletableFuture<Void> recall(InodeId inode, long requester) {
+        return group.readNow(view -> view.lockDelegate(inode))
+                .filter(mount -> mount.holder() != requester)
+                .map(mount -> {
+                    // The delegate has been using the file without requests.
+                    sharing.used(inode.value(), mount.holder());
+                    sharing.used(inode.value(), requester);
+                    return recall(inode, mount);
+                })
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<Void> recall(InodeId inode, LockTable.Delegate mount) {
+        CompletableFuture<Void> returned = inquiries.recall(mount.holder(), inode, mount.delegation());
+        if (inquiries.hasUnsent(mount.holder())) {
+            polls.wake(mount.holder());
+        }
+        return returned;
     }
 
     private static OwnedLock wanted(long holder, long owner, LockRange range) {
@@ -199,6 +261,11 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     }
 
     private CompletableFuture<TestLockReply> again(TestLockReply now, TestLockRequest request) {
+        sharing.used(request.getInode(), request.getHolder());
+        if (now.getUndecided()) {
+            return recall(InodeId.of(request.getInode()), request.getHolder())
+                    .thenCompose(returned -> group.readForClient(view -> test(view, request)));
+        }
         if (!now.hasConflict()) {
             return CompletableFuture.completedFuture(now);
         }
@@ -211,11 +278,22 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     public void listLocks(ListLocksRequest request, StreamObserver<ListLocksReply> observer) {
         replies.send(
                 "listLocks",
-                group.readForClient(view -> ListLocksReply.newBuilder()
-                        .addAllLocks(view.listLocks(LISTED_MAX))
-                        .build()),
+                group.readForClient(this::recallListed)
+                        .thenCompose(recalls -> recalls)
+                        .thenCompose(returned -> group.readForClient(view -> ListLocksReply.newBuilder()
+                                .addAllLocks(view.listLocks(LISTED_MAX))
+                                .build())),
                 ListLocksReply.getDefaultInstance(),
                 observer);
+    }
+
+    /** Only the delegates know the current locks of their files. They can obtain the delegations again at once. */
+    private CompletableFuture<Void> recallListed(ContentsView view) {
+        return CompletableFuture.allOf(view.listLocks(LISTED_MAX).stream()
+                .map(lock -> InodeId.of(lock.getInode()))
+                .distinct()
+                .flatMap(inode -> view.lockDelegate(inode).map(mount -> recall(inode, mount)).stream())
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -229,6 +307,17 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     private static TestLockReply test(ContentsView view, TestLockRequest request) {
         OwnedLock wanted = wanted(request.getHolder(), request.getOwner(), request.getRange());
         TestLockReply.Builder reply = TestLockReply.newBuilder();
+        long delegate = view.lockDelegate(InodeId.of(request.getInode()))
+                .map(LockTable.Delegate::holder)
+                .orElse(request.getHolder());
+        if (delegate != request.getHolder()) {
+            return reply.setUndecided(true)
+                    .setHolder(delegate)
+                    .setConflict(request.getRange().toBuilder()
+                            .setMode(LockMode.EXCLUSIVE)
+                            .clearPid())
+                    .build();
+        }
         view.lockConflict(InodeId.of(request.getInode()), wanted).ifPresent(conflict -> {
             LockRange.Builder range = conflict.getRange().toBuilder();
             reply.setHolder(conflict.getHolder())
@@ -275,6 +364,9 @@ final class LocksService extends LocksGrpc.LocksImplBase {
                 reply.addGranted(GrantedTicket.newBuilder()
                         .setTicket(waiting.getTicket())
                         .setAttributes(view.attributes(inode)));
+            } else if (renews) {
+                // An earlier recall may have been lost with a reply or a leader.
+                CompletableFuture<Void> unused = recall(inode, request.getHolder());
             }
         }
         return reply.build();

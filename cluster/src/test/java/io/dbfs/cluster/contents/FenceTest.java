@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.runtime.RestoredState;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsCommand;
@@ -20,6 +22,7 @@ import io.dbfs.proto.LockRange;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.SetContentsOperation;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -96,5 +99,15 @@ final class FenceTest {
                 .setFence(LockFence.newBuilder().setHolder(HOLDER).setLease(lease))
                 .build());
         assertEquals(Optional.of(Errno.EIO), Machine.errno(outcome.getRefusal()));
+    }
+
+    @Test
+    void aRestoreEndsAllLeases() {
+        machine.raise(FeatureLevel.RELEASE_0_4);
+        acquire();
+        RestoredState.complete(new ContentsMachine(), machine.store, 1_000, 1);
+        try (ContentsView view = machine.view()) {
+            assertEquals(Map.of(), view.lockHolders());
+        }
     }
 }

@@ -3,17 +3,19 @@ package io.dbfs.cluster.contents;
 import io.dbfs.cluster.contents.state.ContentsTables;
 import io.dbfs.cluster.contents.state.ContentsTables.HolderFile;
 import io.dbfs.cluster.contents.state.ContentsTables.LockWait;
-import io.dbfs.cluster.contents.state.FileLock;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
-import io.dbfs.cluster.contents.state.LockTable;
+import io.dbfs.cluster.contents.state.LockTables;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.StateView;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.FileLock.Owner;
+import io.dbfs.machine.lock.LockTable;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.CancelWait;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DropHolder;
+import io.dbfs.proto.LockHolderRecord;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
@@ -93,7 +95,7 @@ public final class LockMachine {
 
     public LockTable table(long inode) {
         try (StateView view = machine.store.view(KvStore.NEWEST)) {
-            return LockTable.of(view, new InodeId(inode));
+            return LockTables.read(view, new InodeId(inode));
         }
     }
 
@@ -108,6 +110,16 @@ public final class LockMachine {
                     || ContentsTables.LOCK_WAITS
                             .first(view, new LockWait(new Owner(0, 0), 0), 0)
                             .isPresent();
+        }
+    }
+
+    /** Returns the lease of a mount, or 0 if it has none. */
+    public long leaseOf(long holder) {
+        try (StateView view = machine.store.view(KvStore.NEWEST)) {
+            return ContentsTables.LOCK_HOLDERS
+                    .get(view, holder)
+                    .map(LockHolderRecord::getLease)
+                    .orElse(0L);
         }
     }
 }

@@ -3,10 +3,10 @@ package io.dbfs.cluster.contents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.dbfs.cluster.contents.state.FileLock;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
-import io.dbfs.cluster.contents.state.LockTable;
 import io.dbfs.common.Errno;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.FileLock.Owner;
+import io.dbfs.machine.lock.LockTable;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockResult;
 import io.dbfs.testing.Seeds;

@@ -5,14 +5,15 @@ import io.dbfs.cluster.contents.state.ContentsTables.ExtentKey;
 import io.dbfs.cluster.contents.state.ContentsTables.HolderFile;
 import io.dbfs.cluster.contents.state.ContentsTables.LockWait;
 import io.dbfs.cluster.contents.state.ContentsTables.Sharer;
-import io.dbfs.cluster.contents.state.FileLock;
-import io.dbfs.cluster.contents.state.LockTable;
+import io.dbfs.cluster.contents.state.LockTables;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.KeySet;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Table;
 import io.dbfs.machine.Transaction;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.LockTable;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ContentsOperation;
@@ -90,7 +91,8 @@ record PartialContents(StateReader whole, Transaction part) {
         long inode = request.getAcquire().getInode()
                 + request.getRelease().getInode()
                 + request.getReleaseOwner().getInode()
-                + request.getCancelWait().getInode();
+                + request.getCancelWait().getInode()
+                + request.getReturnDelegation().getInode();
         if (inode != 0) {
             copy(ContentsTables.FILES, new InodeId(inode));
             locksOf(new InodeId(inode));
@@ -113,7 +115,13 @@ record PartialContents(StateReader whole, Transaction part) {
             return;
         }
         copy(ContentsTables.LOCKS, inode);
-        LockTable table = LockTable.of(whole, inode);
+        LockTable table = LockTables.read(whole, inode);
+        table.delegate()
+                .ifPresent(mount -> ContentsTables.LOCK_WAITS.scan(
+                        whole, new LockWait(new FileLock.Owner(mount.holder(), 0), 0), 1, wait -> {
+                            locksOf(new InodeId(wait.inode()));
+                            return copy(ContentsTables.LOCK_WAITS, wait);
+                        }));
         Stream.concat(table.held().stream(), table.waiting().stream().map(LockTable.Waiting::wanted))
                 .map(FileLock::owner)
                 .distinct()

@@ -26,6 +26,7 @@ final class RandomLocks {
     private long lease;
 
     private long ticket;
+    private final LockRequest.Builder delegationReturn = LockRequest.newBuilder();
 
     RandomLocks(SplittableRandom random, LongSupplier file) {
         this.random = random;
@@ -45,10 +46,21 @@ final class RandomLocks {
         if (command.hasLock() && outcome instanceof LockReply reply) {
             lease = reply.getLease() != 0 ? reply.getLease() : lease;
             ticket = reply.getTicket() != 0 ? reply.getTicket() : ticket;
+            if (reply.hasDelegatedLocks()) {
+                delegationReturn
+                        .setHolder(command.getLock().getHolder())
+                        .getReturnDelegationBuilder()
+                        .setInode(command.getLock().getAcquire().getInode())
+                        .setDelegation(reply.getDelegation())
+                        .setLocks(reply.getDelegatedLocks());
+            }
         }
     }
 
     LockRequest next() {
+        if (delegationReturn.hasReturnDelegation() && random.nextInt(10) == 0) {
+            return delegationReturn.build();
+        }
         // Without a lease, a request is about the one that the mount has.
         LockRequest.Builder request =
                 LockRequest.newBuilder().setHolder(holder()).setLease(random.nextInt(10) == 0 ? lease : 0);
@@ -76,6 +88,7 @@ final class RandomLocks {
                         .setInode(file.getAsLong())
                         .setOwner(owner())
                         .setWait(random.nextBoolean())
+                        .setDelegate(random.nextInt(4) == 0)
                         .setRange(LockRange.newBuilder()
                                 .setFlock(random.nextInt(4) == 0)
                                 .setMode(random.nextBoolean() ? LockMode.EXCLUSIVE : LockMode.SHARED)

@@ -55,7 +55,7 @@ final class LayeringTest {
             entry("supernode", BASE + "support machine raft names search"),
             entry("cluster", BASE + "support machine raft natives"),
             entry("fuse", "common natives"),
-            entry("client", BASE + "support natives names"),
+            entry("client", BASE + "support natives machine names"),
             entry("daemon", BASE + "support natives client fuse"),
             entry("csi", BASE + "support natives client fuse"),
             entry("sdk", BASE),

@@ -111,7 +111,14 @@ final class AnswerPositions extends MessageInterceptor {
                         || operation.getSetContents().hasSize())) {
             return operation.toBuilder().setWithLogPosition(true).build();
         }
-        return request instanceof LockRequest lock && (lock.hasAcquire() || lock.hasRelease())
+        if (request instanceof LockRequest lock && lock.hasAcquire()) {
+            // A delegated lock would have no position in the log.
+            return lock.toBuilder()
+                    .setAcquire(lock.getAcquire().toBuilder().clearDelegate())
+                    .setWithLogPosition(true)
+                    .build();
+        }
+        return request instanceof LockRequest lock && lock.hasRelease()
                 ? lock.toBuilder().setWithLogPosition(true).build()
                 : request;
     }

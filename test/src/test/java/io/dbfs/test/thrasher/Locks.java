@@ -6,9 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Programs on both mounts increment counters under locks. No increment that was synced may be lost. Thread-safe. */
 final class Locks {
@@ -16,7 +21,17 @@ final class Locks {
     /** The kinds of locks. Each protects the counter in the file of its name. */
     static final List<String> KINDS = List.of("flock", "lockf");
 
+    /** The counter that the mounts increment in turns, so that each obtains a delegation and the other recalls it. */
+    private static final String DELEGATED = "delegated";
+
+    /** Longer than the cluster refuses a delegation after a recall. */
+    private static final long TURN_MILLIS = 10_000;
+
+    private static final long OVERLAP_MILLIS = 500;
+
     private final Thrasher run;
+    private final Queue<SqliteDatabase> unchecked = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger databases = new AtomicInteger();
     private final Map<String, NavigableSet<Long>> synced = new ConcurrentHashMap<>();
 
     Locks(Thrasher run) {
@@ -41,9 +56,45 @@ final class Locks {
         }
     }
 
+    /** Keeps the file open, and releases the lock with an uncommitted write that must never replace a later one. */
+    void workInTurns(Round round, ClientMount mount, Program program, Dice dice) {
+        long start = System.nanoTime();
+        try (Program.Descriptor file = program.open(mount.at(DIRECTORY + "/" + DELEGATED), "RDWR")) {
+            while (awaitTurn(round, mount, dice)) {
+                start = System.nanoTime();
+                increment(round, file, DELEGATED);
+                program.call("write", file.number(), 0, program.read("pread", file.number()));
+                program.call("unlockf", file.number());
+            }
+        } catch (CallFailure failure) {
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+            run.journal().error(failure, elapsed, round.allowsWithLock(failure, mount, elapsed));
+        }
+    }
+
+    /** Pauses for a moment, and then until it is this mount's turn. Returns false at the end of the round. */
+    boolean awaitTurn(Round round, ClientMount mount, Dice dice) {
+        List<ClientMount> mounts = run.clients().mounts();
+        long offsetMillis = mounts.indexOf(mount) * TURN_MILLIS;
+        do {
+            dice.idle(50, 400);
+        } while (!round.isOver()
+                && Math.floorMod(
+                                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + offsetMillis,
+                                mounts.size() * TURN_MILLIS)
+                        > TURN_MILLIS + OVERLAP_MILLIS);
+        return !round.isOver();
+    }
+
+    SqliteDatabase newDatabase() {
+        SqliteDatabase database = new SqliteDatabase(run, DIRECTORY + "/" + databases.incrementAndGet() + ".db");
+        unchecked.add(database);
+        return database;
+    }
+
     private void increment(Round round, Program.Descriptor file, String kind) {
         Program program = file.program();
-        program.call(kind, file.number());
+        program.call(kind.equals(DELEGATED) ? "lockf" : kind, file.number());
         long highest = values(kind).last();
         String text = program.read("pread", file.number()).toStringUtf8();
         long value = text.isEmpty() ? 0 : Long.parseLong(text);
@@ -64,11 +115,14 @@ final class Locks {
     /** Accepts that the counters have gone back. */
     void forget() {
         synced.clear();
+        unchecked.clear();
     }
 
     /** Checks the counters while no program holds a lock. This blocks if a lock has not been released. */
     void check(Program program, ClientMount mount) {
-        for (String kind : KINDS) {
+        unchecked.forEach(database -> database.check(program, mount));
+        unchecked.clear();
+        for (String kind : Stream.concat(KINDS.stream(), Stream.of(DELEGATED)).toList()) {
             try (Program.Descriptor file = program.open(mount.at(DIRECTORY + "/" + kind), "RDWR CREAT")) {
                 increment(new Round(), file, kind);
             }

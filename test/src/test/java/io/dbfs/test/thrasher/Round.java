@@ -94,6 +94,11 @@ final class Round {
                 || (failure.isOneOf("EIO", "ENOLCK") && (had(Event.SWITCH) || disconnected.contains(mount.host())));
     }
 
+    /** Whether any mount may have lost its locks while its programs continue. */
+    boolean mayHaveLostLocks() {
+        return had(Event.SWITCH) || had(Event.FAILOVER) || !disconnected.isEmpty();
+    }
+
     boolean allowsAtGateway(CallFailure failure, Site.Host host, Duration elapsed) {
         return allowsAnywhere(failure, elapsed)
                 || (failure.isOneOf("EIO")

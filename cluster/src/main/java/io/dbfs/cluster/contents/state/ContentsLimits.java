@@ -27,12 +27,10 @@ public final class ContentsLimits {
     /** Longest extent; its length is a uint32. */
     static final long EXTENT_BYTES_MAX = 0xffff_ffffL;
 
-    /** Locks held on one file, and requests queued for them; a file's lock table is one record. */
-    static final int FILE_LOCKS_MAX = 4096;
     /** Files whose locks one command releases for an ended mount. */
     public static final int DROPPED_LOCK_FILES_MAX = 1000;
     /** Owners visited to detect a deadlock; a longer chain is treated as none. */
-    static final int DEADLOCK_OWNERS_MAX = 1000;
+    public static final int DEADLOCK_OWNERS_MAX = 1000;
 
     /** Entries of abandoned chunks that one command deletes. */
     public static final int ABANDONED_FORGOTTEN_MAX = 1000;

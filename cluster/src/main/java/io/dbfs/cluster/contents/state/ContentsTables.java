@@ -1,7 +1,6 @@
 package io.dbfs.cluster.contents.state;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.Codec;
@@ -10,6 +9,7 @@ import io.dbfs.machine.KeySet;
 import io.dbfs.machine.Singleton;
 import io.dbfs.machine.Table;
 import io.dbfs.machine.history.History;
+import io.dbfs.machine.lock.FileLock.Owner;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.ExtentRecord;

@@ -12,6 +12,8 @@ import io.dbfs.common.InternalInodes;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.LockTable;
 import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.ChangePin;
 import io.dbfs.proto.ChangePosition;
@@ -318,7 +320,12 @@ public final class ContentsView implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether a mount holds or waits for a lock. */
+    /** Returns the mount to which the locks of a file are delegated. */
+    public Optional<LockTable.Delegate> lockDelegate(InodeId inode) {
+        return locks(inode).delegate();
+    }
+
+    /** Whether a mount holds or waits for a lock, or has a delegation. */
     public boolean isLocking(long holder) {
         return ContentsTables.LOCKED_BY
                 .first(view, new HolderFile(holder, 0), 1)
@@ -366,7 +373,7 @@ public final class ContentsView implements AutoCloseable {
     }
 
     private LockTable locks(InodeId inode) {
-        return LockTable.of(view, inode);
+        return LockTables.read(view, inode);
     }
 
     @Override

@@ -2,21 +2,19 @@ package io.dbfs.cluster.contents.state;
 
 import io.dbfs.cluster.contents.state.ContentsTables.HolderFile;
 import io.dbfs.cluster.contents.state.ContentsTables.LockWait;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.KeySet;
+import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
-import java.util.ArrayDeque;
+import io.dbfs.machine.lock.FileLock.Owner;
+import io.dbfs.machine.lock.LockTable;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** The lock tables of all files, with indexes by mount and by waiting owner. Each command has its own. */
 public final class LockTables {
-    /** Holder and id. */
-    private static final int OWNER_PARTS = 2;
 
     private final Transaction changes;
 
@@ -34,8 +32,13 @@ public final class LockTables {
         ContentsTables.LOCK_WAITS.removeAll(changes, new LockWait(nobody, 0), 0);
     }
 
+    /** Returns the locks of a file in a state. */
+    public static LockTable read(StateReader state, InodeId inode) {
+        return ContentsTables.LOCKS.get(state, inode).map(LockTable::of).orElseGet(LockTable::new);
+    }
+
     public LockTable of(InodeId inode) {
-        return LockTable.of(changes, inode);
+        return read(changes, inode);
     }
 
     public void save(InodeId inode, LockTable table) {
@@ -64,6 +67,7 @@ public final class LockTables {
 
     private static Set<HolderFile> lockedBy(InodeId inode, LockTable table) {
         Set<HolderFile> keys = new HashSet<>();
+        table.delegate().ifPresent(mount -> keys.add(new HolderFile(mount.holder(), inode.value())));
         table.held().forEach(lock -> keys.add(new HolderFile(lock.owner().holder(), inode.value())));
         table.waiting()
                 .forEach(wait -> keys.add(new HolderFile(wait.wanted().owner().holder(), inode.value())));
@@ -80,7 +84,7 @@ public final class LockTables {
         return keys;
     }
 
-    /** Up to {@code most} files in which a mount has locks or queued requests. */
+    /** Up to {@code most} files in which a mount has locks, queued requests or a delegation. */
     public List<InodeId> filesOf(long holder, int most) {
         List<InodeId> inodes = new ArrayList<>();
         ContentsTables.LOCKED_BY.scan(changes, new HolderFile(holder, 0), 1, locked -> {
@@ -88,41 +92,5 @@ public final class LockTables {
             return inodes.size() < most;
         });
         return inodes;
-    }
-
-    /**
-     * Whether an fcntl lock would wait for its own owner through a chain of waiting owners. Assumes that an owner releases
-     * nothing while it waits, which is true for a single-threaded process; POSIX permits the same.
-     */
-    public boolean wouldDeadlock(LockTable table, FileLock wanted) {
-        Deque<Owner> pending = new ArrayDeque<>(table.blockers(wanted));
-        Set<Owner> seen = new HashSet<>(pending);
-        while (!pending.isEmpty() && seen.size() <= ContentsLimits.DEADLOCK_OWNERS_MAX) {
-            Owner blocker = pending.remove();
-            for (Owner next : awaitedBy(blocker)) {
-                if (next.equals(wanted.owner())) {
-                    return true;
-                }
-                if (seen.add(next)) {
-                    pending.add(next);
-                }
-            }
-        }
-        return false;
-    }
-
-    /** The owners that an owner waits for. */
-    private Set<Owner> awaitedBy(Owner owner) {
-        Set<Owner> awaited = new HashSet<>();
-        ContentsTables.LOCK_WAITS.scan(changes, new LockWait(owner, 0), OWNER_PARTS, file -> {
-            LockTable table = of(new InodeId(file.inode()));
-            for (LockTable.Waiting wait : table.waiting()) {
-                if (wait.wanted().owner().equals(owner) && !wait.wanted().flock()) {
-                    awaited.addAll(table.blockers(wait.wanted()));
-                }
-            }
-            return true;
-        });
-        return awaited;
     }
 }

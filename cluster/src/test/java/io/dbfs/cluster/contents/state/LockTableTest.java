@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.cluster.contents.LockMachine;
-import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.machine.lock.FileLock;
+import io.dbfs.machine.lock.FileLock.Owner;
+import io.dbfs.machine.lock.LockTable;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
@@ -47,7 +49,7 @@ final class LockTableTest {
     @Test
     void unlockingCannotSplitLocksBeyondTheLimitOfAFile() {
         LockTable table = new LockTable();
-        for (int i = 0; i < ContentsLimits.FILE_LOCKS_MAX; i++) {
+        for (int i = 0; i < LockTable.LOCKS_MAX; i++) {
             table.held().add(lock(A, true, 10L * i, 10L * i + 5));
         }
 

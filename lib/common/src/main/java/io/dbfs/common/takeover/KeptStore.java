@@ -24,8 +24,11 @@ public final class KeptStore {
     /** The store of a mount without a keeper. It keeps nothing. */
     public static final KeptStore NONE = new KeptStore();
 
-    /** Raised if a daemon of an earlier release could not continue from the records. */
-    static final long FORMAT = 1;
+    /**
+     * The newest format. A store gets a format with its first record that needs it, and until then a daemon of an earlier
+     * release can take over.
+     */
+    static final long FORMAT = 2;
 
     private static final int FORMAT_AT = 0;
     private static final int GENERATION_AT = 8;
@@ -38,6 +41,7 @@ public final class KeptStore {
     private static final byte[] EMPTY = new byte[0];
 
     private final @Nullable Blocks blocks;
+    private final ByteBuffer header;
     private final long generation;
     private final AtomicLong lastOrder = new AtomicLong();
 
@@ -53,10 +57,12 @@ public final class KeptStore {
 
     private KeptStore() {
         blocks = null;
+        header = ByteBuffer.allocate(0);
         generation = 0;
     }
 
     private KeptStore(SharedMemory memory, ByteBuffer header) {
+        this.header = header;
         generation = header.getLong(GENERATION_AT);
         Block.storeInOrder(header, GENERATION_AT, generation + 1);
         // Records refer to each other by their order, even after one of them is deleted.
@@ -81,8 +87,8 @@ public final class KeptStore {
         ByteBuffer header = memory.slice(0, HEADER_BYTES);
         if (header.getLong(FORMAT_AT) == 0) {
             header.putLong(TOP_AT, HEADER_BYTES);
+            Block.storeInOrder(header, FORMAT_AT, 1);
         }
-        Block.storeInOrder(header, FORMAT_AT, FORMAT);
         return new KeptStore(memory, header);
     }
 
@@ -135,11 +141,18 @@ public final class KeptStore {
         if (blocks == null) {
             return KeptRecord.NONE;
         }
+        if (kind.format() > header.getLong(FORMAT_AT)) {
+            raiseFormat(kind.format());
+        }
         Block block = blocks.take(payload.length);
         block.describe(payload.length, lastOrder.incrementAndGet(), intent, owner, key);
         block.put(payload);
         block.setKind(kind.code());
         return new KeptRecord(blocks, block);
+    }
+
+    private synchronized void raiseFormat(long format) {
+        Block.storeInOrder(header, FORMAT_AT, Math.max(format, header.getLong(FORMAT_AT)));
     }
 
     /** Adds a record whose payload the caller writes in place. It starts with eight zero bytes, and the rest is undefined. */

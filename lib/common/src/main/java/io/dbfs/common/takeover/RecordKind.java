@@ -53,15 +53,29 @@ public enum RecordKind {
     /** A closed file that may not be durable. Owner: the inode. */
     UNSYNCED_FILE(23),
     /** A {@code ReleaseLock} that is still to be sent. Owner: the cluster. */
-    DEFERRED_UNLOCK(24);
+    DEFERRED_UNLOCK(24),
+    /** {@code KeptDelegation}. Owner: the inode. Key: the ID of the delegation. */
+    DELEGATION(25, 2);
 
     private final int code;
 
+    private final int format;
+
     RecordKind(int code) {
+        this(code, 1);
+    }
+
+    RecordKind(int code, int format) {
+        this.format = format;
         this.code = code;
     }
 
     int code() {
         return code;
+    }
+
+    /** Returns the first format of the store that has this kind. A daemon that would ignore it must not take over. */
+    int format() {
+        return format;
     }
 }

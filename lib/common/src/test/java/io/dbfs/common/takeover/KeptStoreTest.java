@@ -128,4 +128,14 @@ final class KeptStoreTest {
 
         assertThrows(IllegalStateException.class, () -> KeptStore.open(memory));
     }
+
+    @Test
+    void anEarlierReleaseCanTakeOverUntilARecordNeedsTheNewFormat() {
+        KeptStore.open(memory).add(RecordKind.LOCK_HOLD, 1, 1);
+        assertEquals(1, memory.slice(0, Long.BYTES).getLong(0));
+
+        KeptStore.open(memory).add(RecordKind.DELEGATION, 1, 1);
+        KeptStore.open(memory);
+        assertEquals(2, memory.slice(0, Long.BYTES).getLong(0));
+    }
 }

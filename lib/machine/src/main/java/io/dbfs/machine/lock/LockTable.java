@@ -1,10 +1,8 @@
-package io.dbfs.cluster.contents.state;
+package io.dbfs.machine.lock;
 
-import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.InodeId;
-import io.dbfs.machine.StateReader;
+import io.dbfs.machine.lock.FileLock.Owner;
 import io.dbfs.proto.FileLocksRecord;
 import io.dbfs.proto.WaitingLock;
 import java.util.ArrayList;
@@ -18,6 +16,9 @@ import java.util.Optional;
  * those behind it. Not thread-safe.
  */
 public final class LockTable {
+    /** The maximum number of locks on one file, and that of waiting requests. A table is stored as one record. */
+    public static final int LOCKS_MAX = 4096;
+
     private static final Comparator<FileLock> BY_START = Comparator.comparingLong(FileLock::start)
             .thenComparingLong(lock -> lock.owner().holder())
             .thenComparingLong(lock -> lock.owner().id())
@@ -26,33 +27,77 @@ public final class LockTable {
     private final List<FileLock> held = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
 
+    private Optional<Delegate> delegate = Optional.empty();
+
+    /** The mount that decides the locks of a file, and the ID of that delegation. */
+    public record Delegate(long holder, long delegation) {}
+
     /** A queued request. */
     public record Waiting(long ticket, FileLock wanted) {}
 
-    /** The locks of a file in a state. */
-    public static LockTable of(StateReader state, InodeId inode) {
-        return ContentsTables.LOCKS.get(state, inode).map(LockTable::of).orElseGet(LockTable::new);
+    /** Creates a table with copies of these lists. */
+    public static LockTable of(List<FileLock> held, List<Waiting> waiting) {
+        LockTable table = new LockTable();
+        table.held.addAll(held);
+        table.waiting.addAll(waiting);
+        return table;
     }
 
-    private static LockTable of(FileLocksRecord record) {
+    public static LockTable of(FileLocksRecord record) {
         LockTable table = new LockTable();
         record.getHeldList().forEach(lock -> table.held.add(FileLock.of(lock)));
         record.getWaitingList()
                 .forEach(wait -> table.waiting.add(new Waiting(wait.getTicket(), FileLock.of(wait.getWanted()))));
+        if (record.getDelegate() != 0) {
+            table.delegateTo(new Delegate(record.getDelegate(), record.getDelegation()));
+        }
         return table;
     }
 
-    FileLocksRecord toRecord() {
+    public FileLocksRecord toRecord() {
         FileLocksRecord.Builder record = FileLocksRecord.newBuilder();
         held.forEach(lock -> record.addHeld(lock.toRecord()));
         waiting.forEach(wait -> record.addWaiting(WaitingLock.newBuilder()
                 .setTicket(wait.ticket())
                 .setWanted(wait.wanted().toRecord())));
+        delegate.ifPresent(mount -> record.setDelegate(mount.holder()).setDelegation(mount.delegation()));
         return record.build();
     }
 
-    boolean isEmpty() {
-        return held.isEmpty() && waiting.isEmpty();
+    public boolean isEmpty() {
+        return held.isEmpty() && waiting.isEmpty() && delegate.isEmpty();
+    }
+
+    public Optional<Delegate> delegate() {
+        return delegate;
+    }
+
+    /** Returns the delegate unless it is this mount. Other mounts cannot rely on {@link #held} during a delegation. */
+    public Optional<Delegate> delegateOtherThan(long holder) {
+        return delegate.filter(mount -> mount.holder() != holder);
+    }
+
+    public boolean canDelegateTo(long holder) {
+        return delegate.isEmpty()
+                && waiting.isEmpty()
+                && held.stream().allMatch(lock -> lock.owner().holder() == holder);
+    }
+
+    public void delegateTo(Delegate mount) {
+        delegate = Optional.of(mount);
+    }
+
+    /** Ends a delegation that its mount has not used. */
+    public void endDelegation() {
+        delegate = Optional.empty();
+    }
+
+    /** Ends a delegation, and replaces the locks and requests of its mount. Its requests precede those of other mounts. */
+    public void endDelegation(List<FileLock> locks, List<Waiting> requests) {
+        releaseHolder(delegate.orElseThrow().holder());
+        held.addAll(locks);
+        held.sort(BY_START);
+        waiting.addAll(0, requests);
     }
 
     public List<FileLock> held() {
@@ -63,7 +108,7 @@ public final class LockTable {
         return waiting;
     }
 
-    boolean isWaiting(long ticket) {
+    public boolean isWaiting(long ticket) {
         return waiting.stream().anyMatch(wait -> wait.ticket() == ticket);
     }
 
@@ -77,7 +122,7 @@ public final class LockTable {
     }
 
     /** The owners of all conflicting locks. */
-    List<Owner> blockers(FileLock wanted) {
+    public List<Owner> blockers(FileLock wanted) {
         return held.stream()
                 .filter(wanted::conflicts)
                 .map(FileLock::owner)
@@ -138,8 +183,9 @@ public final class LockTable {
         held.removeIf(lock -> lock.owner().equals(owner));
     }
 
-    /** Removes all locks and queued requests of a mount. */
+    /** Removes the locks, the queued requests and the delegation of a mount. */
     public void releaseHolder(long holder) {
+        delegate = delegateOtherThan(holder);
         held.removeIf(lock -> lock.owner().holder() == holder);
         waiting.removeIf(wait -> wait.wanted().owner().holder() == holder);
     }
@@ -164,11 +210,40 @@ public final class LockTable {
         waiting.removeIf(wait -> wait.wanted().owner().equals(owner));
     }
 
+    /**
+     * Grants a lock if it is free, and returns whether it was. A flock is released before it is converted, because two
+     * shared holders that both upgrade would otherwise deadlock.
+     */
+    public boolean tryGrant(FileLock wanted) {
+        if (wanted.flock()) {
+            release(wanted.owner(), /* flock= */ true, wanted.start(), wanted.end());
+        }
+        boolean free = isFree(wanted);
+        if (free) {
+            grant(wanted);
+        }
+        return free;
+    }
+
+    private boolean isFree(FileLock wanted) {
+        return delegateOtherThan(wanted.owner().holder()).isEmpty()
+                && conflict(wanted).isEmpty();
+    }
+
+    /** Repeats {@link #grantWaiting}, because a grant can downgrade a lock that has blocked earlier requests. */
+    public List<Waiting> grantAllWaiting() {
+        List<Waiting> granted = new ArrayList<>();
+        for (List<Waiting> round = grantWaiting(); !round.isEmpty(); round = grantWaiting()) {
+            granted.addAll(round);
+        }
+        return granted;
+    }
+
     /** Goes through the queue once, grants the requests that no longer conflict, and returns them. */
     public List<Waiting> grantWaiting() {
         List<Waiting> granted = new ArrayList<>();
         for (Waiting wait : List.copyOf(waiting)) {
-            if (conflict(wait.wanted()).isEmpty() && held.size() < ContentsLimits.FILE_LOCKS_MAX) {
+            if (isFree(wait.wanted()) && held.size() < LOCKS_MAX) {
                 waiting.remove(wait);
                 grant(wait.wanted());
                 granted.add(wait);
@@ -178,7 +253,7 @@ public final class LockTable {
     }
 
     private static void requireRoom(int count) {
-        if (count >= ContentsLimits.FILE_LOCKS_MAX) {
+        if (count >= LOCKS_MAX) {
             throw new FsException(Errno.ENOLCK, "locks of one file: " + count + " (expected: fewer)");
         }
     }

@@ -1,4 +1,4 @@
-package io.dbfs.cluster.contents.state;
+package io.dbfs.machine.lock;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -48,7 +48,7 @@ public record FileLock(Owner owner, boolean flock, boolean exclusive, long start
                 .build();
     }
 
-    OwnedLock toRecord() {
+    public OwnedLock toRecord() {
         return OwnedLock.newBuilder()
                 .setHolder(owner.holder())
                 .setOwner(owner.id())
