@@ -256,14 +256,14 @@ final class MountAssembly {
         if (!inheriting) {
             notices.newMount(tree.root());
         }
-        connection.start(config, this::tryRelease, () -> inheriting, operations, remoteInvalidations, caches());
+        connection.start(config, this::tryRelease, () -> inheriting, operations, remoteInvalidations, caches(), homes);
         stats.atimes().start(threads.timer(), threads.workers(), config.commitDelay());
     }
 
     void takeOver() {
         Takeover takeover = new Takeover(
                 store, stats, files, directories, locks, homes, unsynced, errors, quotas, budget, threads.workers());
-        takeover.run(() -> connection.recoverJournal(config, caches()));
+        takeover.run(() -> connection.recoverJournal(config, caches(), homes));
         inheriting = false;
     }
 

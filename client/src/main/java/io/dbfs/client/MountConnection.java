@@ -8,6 +8,7 @@ import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.connection.Session.OrphanHolder;
+import io.dbfs.client.contents.HomeClusters;
 import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.lease.DirectoryLeases;
 import io.dbfs.client.lease.LeaseOptions;
@@ -113,7 +114,8 @@ final class MountConnection implements AutoCloseable {
             BooleanSupplier inheriting,
             OperationsInFlight operations,
             RemoteInvalidations changes,
-            MountCaches caches) {
+            MountCaches caches,
+            HomeClusters homes) {
         connection.session().keep(threads.sessionTimer(), orphans, inheriting, operations::report, operations::profile);
         if (!config.attributeValidity().isZero() || !config.entryValidity().isZero()) {
             connection
@@ -121,7 +123,7 @@ final class MountConnection implements AutoCloseable {
                     .start(changes.ofNames(), changes::contentsOf, threads.invalidationTimer(), threads.connectors());
         }
         if (leases != null) {
-            leases.start(caches);
+            leases.start(caches, homes);
         }
     }
 
@@ -170,12 +172,12 @@ final class MountConnection implements AutoCloseable {
     /**
      * See {@link DirectoryLeases#recover}. That is also needed if the configuration has disabled leases since the previous daemon.
      */
-    void recoverJournal(MountConfig config, MountCaches caches) {
+    void recoverJournal(MountConfig config, MountCaches caches, HomeClusters homes) {
         if (leases != null) {
             Takeover.retry(leases::recover);
         } else if (store.newest(RecordKind.JOURNAL).isPresent()) {
             try (DirectoryLeases temporary = leases(connection, MountConfig.SHIP_DELAY, config, store)) {
-                temporary.start(caches);
+                temporary.start(caches, homes);
                 Takeover.retry(temporary::recover);
             }
         }

@@ -2,6 +2,7 @@ package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -130,6 +131,15 @@ final class LimitedMountTest {
 
         Arrays.fill(small, 100, 107, (byte) 0);
         assertArrayEquals(small, unlimited.get("small"));
+    }
+
+    @Test
+    void mediumFilesInAPackAreReadWithoutAccessToIt() {
+        MediumFilesTest.leased(system.leasingMount(), "medium").put("file", MediumFilesTest.data(1));
+        TestMount directory = limited.in("medium");
+        Map<String, Long> calls =
+                directory.calls(() -> assertArrayEquals(MediumFilesTest.data(1), directory.get("file")));
+        assertFalse(calls.containsKey("chunks"), calls::toString);
     }
 
     @Test

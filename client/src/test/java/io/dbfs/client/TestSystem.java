@@ -71,13 +71,17 @@ public final class TestSystem implements AutoCloseable {
 
     /** A system with this lock lease. */
     public TestSystem(Duration lockLease) throws IOException {
-        this(lockLease, null, Optional.empty());
+        this(lockLease, CHUNK_SIZE_BYTES, null, Optional.empty());
+    }
+
+    static TestSystem withChunkSize(int bytes) throws IOException {
+        return new TestSystem(Duration.ofSeconds(30), bytes, null, Optional.empty());
     }
 
     /** A system whose processes all have certificates, with the supernode's files in this directory. */
     static TestSystem secured(Path directory) throws IOException {
-        TestSystem system =
-                new TestSystem(Duration.ofSeconds(30), new TestCertificates(directory), Optional.of(directory));
+        TestSystem system = new TestSystem(
+                Duration.ofSeconds(30), CHUNK_SIZE_BYTES, new TestCertificates(directory), Optional.of(directory));
         try (Channels admin = system.channels(ADMIN)) {
             SecurityBlockingStub authority = SecurityGrpc.newBlockingStub(admin.control(system.supernodeAddress()));
             Await.until(
@@ -89,12 +93,13 @@ public final class TestSystem implements AutoCloseable {
         return system;
     }
 
-    private TestSystem(Duration lockLease, @Nullable TestCertificates certificates, Optional<Path> authority)
+    private TestSystem(
+            Duration lockLease, int chunkSizeBytes, @Nullable TestCertificates certificates, Optional<Path> authority)
             throws IOException {
         this.certificates = certificates;
         supernode = MemorySupernode.start(
                 "127.0.0.1:0", security(TestCertificates.identity(Role.SUPERNODE, "one")), authority);
-        settings = LeaderSettings.of(2, 2, CHUNK_SIZE_BYTES).withLockLease(lockLease);
+        settings = LeaderSettings.of(2, 2, chunkSizeBytes).withLockLease(lockLease);
         cluster = startCluster("local");
     }
 

@@ -93,9 +93,9 @@ public final class MountSettings {
             "leases",
             SettingType.flag(),
             "true",
-            "Enables directory leases: namespace changes and small new files are buffered in memory, and"
-                    + " become durable after `fsync` or about 100 ms later. Ignored with `sync` or `dirsync`, and"
-                    + " on mounts of an export.");
+            "Enables lock delegations and directory leases: namespace changes and new files of up to 1 MiB are"
+                    + " buffered in memory, and become durable after `fsync` or about 100 ms later. Ignored with"
+                    + " `sync` or `dirsync`. Mounts of an export take no directory leases.");
 
     static final Setting<String> SNAPSHOT_DIRECTORY = Setting.of(
             "snapshot_directory",

@@ -27,6 +27,7 @@ public final class ContentsCodec {
                 outcome.getCloneComplete(),
                 outcome.getTouchedList().stream().map(InodeCodec::contents).toList(),
                 outcome.getAcceptsInitialize(),
+                outcome.getAcceptsPacks(),
                 outcome.getAppliedEarlier());
     }
 
@@ -46,6 +47,7 @@ public final class ContentsCodec {
                     .addAllFiles(initialize.commits().stream()
                             .map(file -> commit(file).build())
                             .toList());
+            initialize.pack().map(ExtentCodec::toProto).ifPresent(operation.getInitializeBuilder()::setPack);
         } else if (command instanceof ContentsCommand.Append append) {
             operation.setAppend(append(append));
         } else if (command instanceof ContentsCommand.SetAttributes set) {

@@ -15,6 +15,7 @@ import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,4 +94,17 @@ public interface ContentsClient {
 
     /** Returns a client that places and commits data for a storage class with this number of replicas; 0 for the default. */
     ContentsClient withReplicas(int replicas);
+
+    /** Allocates one placement, with a timeout of its own. */
+    PlacementOffer allocateOne(int bytes, Collection<NodeId> avoid, Duration timeout);
+
+    /** Returns whether the first contents of this file could wait for a pack, if they are too large to be inline. */
+    default boolean canDeferToPack(InodeId inode) {
+        return false;
+    }
+
+    /** Defers the first contents of a file until a pack is stored. Returns empty if they must be committed now. */
+    default Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command) {
+        return Optional.empty();
+    }
 }

@@ -181,6 +181,14 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     @Override
+    public PlacementOffer allocateOne(int bytes, Collection<NodeId> avoid, Duration timeout) {
+        return capabilities.with(
+                () -> List.of(CapabilitySubject.NEW_CHUNKS),
+                rights -> cluster.call(
+                        ContentsCalls.allocate(session.getAsLong(), host, 1, bytes, replicas, avoid, rights), timeout));
+    }
+
+    @Override
     public void rewrite(RewrittenChunks chunks) {
         Object unused = capabilities.with(
                 () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, replicas, rights)));

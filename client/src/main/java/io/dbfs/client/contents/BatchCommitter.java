@@ -17,6 +17,7 @@ import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.takeover.Intent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -199,6 +200,9 @@ public final class BatchCommitter {
         }
         boolean inline = file.commits().isInline(batch);
         if (!inline) {
+            if (goal == Goal.VISIBLE && deferToPack(batch)) {
+                return;
+            }
             store(batch);
         }
         if (goal == Goal.DURABLE) {
@@ -213,6 +217,26 @@ public final class BatchCommitter {
         durability.awaitOneReplica(commit.newChunks());
         ContentsCommand command = commit.toCommand(inode, durability.state(), durability::confirmedFirst);
         send(new Sent(batch, commit, stamp(), prepare(batch.commitIntent(), command)));
+    }
+
+    /** Returns whether the batch could wait for a pack with other new files, so that it needs no upload yet. */
+    boolean fitsPack(WriteBatch batch) {
+        return home.contents().canDeferToPack(inode)
+                && file.commits()
+                        .isInMemory(batch, Math.min(WriteLimits.PACKED_BYTES_MAX, PackUploader.capacity(home) / 2));
+    }
+
+    private boolean deferToPack(WriteBatch batch) {
+        if (!fitsPack(batch) || fences.of(home.id(), inode).isPresent()) {
+            return false;
+        }
+        BatchCommit commit = file.commits().toCommit(batch, /* inline= */ true);
+        long stamp = stamp();
+        Optional<ContentsOutcome> deferred = home.contents()
+                .deferToPack(
+                        batch.commitIntent(), commit.toCommand(inode, durability.state(), durability::confirmedFirst));
+        deferred.ifPresent(outcome -> send(new Sent(batch, commit, stamp, () -> outcome)));
+        return deferred.isPresent();
     }
 
     /** A failure to sync older chunks must not drop the new data. The next fsync repeats the attempt and reports the failure. */

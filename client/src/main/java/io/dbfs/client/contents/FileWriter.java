@@ -138,6 +138,11 @@ public final class FileWriter {
     }
 
     private void send(WriteResult.Accepted accepted) {
+        if (accepted.sendable().size() == 1
+                && accepted.sendable().get(0).frozen() <= WriteLimits.PACKED_BYTES_MAX
+                && committer.fitsPack(accepted.batch())) {
+            return;
+        }
         for (ChunkBuffer buffer : accepted.sendable()) {
             try {
                 buffer.delivery.send(buffer.frozen());

@@ -59,8 +59,13 @@ final class LocalCommits {
         }
     }
 
-    /** Whether the batch's data is sent inline with its commit: it is small, and no upload of it has started. */
+    /** Returns whether the batch's data is sent inline with its commit. */
     boolean isInline(WriteBatch batch) {
+        return isInMemory(batch, limits.inlineBytes());
+    }
+
+    /** Returns whether the batch has at most this many bytes to commit, and no upload of it has started. */
+    boolean isInMemory(WriteBatch batch, int bytesMax) {
         synchronized (lock) {
             if (batch.isSent()) {
                 return false;
@@ -72,7 +77,7 @@ final class LocalCommits {
                     live += piece.length();
                 }
             }
-            return live <= limits.inlineBytes();
+            return live <= bytesMax;
         }
     }
 

@@ -126,6 +126,28 @@ public final class PlacementPool {
         }
     }
 
+    /** Takes a placement without waiting for space or for other threads. Fails like a request, or with ENOSPC. */
+    ChunkPlacement takeWithin(int bytes, Duration limit) {
+        Set<NodeId> avoided;
+        lock.lock();
+        try {
+            ChunkPlacement found = poll(bytes, Set.of());
+            if (found != null) {
+                return found;
+            }
+            long now = nanoTime.getAsLong();
+            avoidedUntil.values().removeIf(until -> until - now <= 0);
+            avoided = Set.copyOf(avoidedUntil.keySet());
+        } finally {
+            lock.unlock();
+        }
+        return cluster.allocateOne(bytes, avoided, limit).places().stream()
+                .filter(place -> place.bytesMax() >= bytes)
+                .findFirst()
+                .orElseThrow(() -> new FsException(Errno.ENOSPC, "the cluster has no space for " + bytes + " bytes"))
+                .placement();
+    }
+
     /** Releases the lock while waiting. */
     private void pause(long nanos) {
         ThreadOperation operation = ThreadOperation.current();

@@ -14,4 +14,7 @@ import java.time.Duration;
 public record WriteLimits(int inlineBytes, long batchBytes, int batchesMax, Duration commitDelay, Duration timeout) {
     /** The {@link #inlineBytes} of mounts. */
     public static final int INLINE_BYTES = 32 << 10;
+
+    /** The maximum size of a new file that waits for a pack. It is the most that a commit can have inline if no pack can be stored. */
+    static final int PACKED_BYTES_MAX = 1 << 20;
 }

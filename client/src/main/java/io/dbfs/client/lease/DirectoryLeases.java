@@ -4,6 +4,7 @@ import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.contents.HomeClusters;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -59,7 +60,10 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         LeasedChanges changes = new LeasedChanges(
                 connection.names(), held, shipper, requests, new LeaseDemand(options), new TreeRemoval(options));
         names = new LeasedNamesClient(connection.names(), held, shipper, changes, lost);
-        threads = List.of(repeating("dbfs-journal", shipper::shipNext), repeating("dbfs-leases", requests::renewNext));
+        threads = List.of(
+                repeating("dbfs-journal", shipper::shipNext),
+                repeating("dbfs-packs", shipper::storeNextPack),
+                repeating("dbfs-leases", requests::renewNext));
     }
 
     private Thread repeating(String name, Step step) {
@@ -85,7 +89,8 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     }
 
     /** Starts the threads. Must precede any operation. */
-    public void start(MountCaches caches) {
+    public void start(MountCaches caches, HomeClusters homes) {
+        files.attach(homes);
         held.attach(caches);
         threads.forEach(Thread::start);
     }

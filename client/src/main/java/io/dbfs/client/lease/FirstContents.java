@@ -1,5 +1,6 @@
 package io.dbfs.client.lease;
 
+import io.dbfs.client.contents.WriteLimits;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsCommand.Commit;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The contents of a new file that its cluster does not have yet: one commit of inline bytes, and the times that were set since.
+ * The contents of a new file that its cluster does not have yet: one commit of bytes in memory, and the times that were set since.
  *
  * @param commit has both times set
  */
@@ -82,6 +83,11 @@ record FirstContents(Commit commit) {
             case NOW -> nowNanos;
             case SET -> change.nanos();
         };
+    }
+
+    /** Returns whether the contents are too large to be stored inline. */
+    boolean needsPack() {
+        return bytes() > WriteLimits.INLINE_BYTES;
     }
 
     long bytes() {

@@ -6,6 +6,7 @@ import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -72,7 +74,17 @@ final class JournalShipper {
 
     /** Waits until entries are due, and ships them. */
     void shipNext() throws InterruptedException {
-        ship(held.awaitDue());
+        HeldLeases.Mark due = held.awaitDue();
+        files.awaitWriters();
+        ship(due);
+    }
+
+    /** Waits until the contents of new files fill a pack, and stores it. Their names follow with the journal. */
+    void storeNextPack() throws InterruptedException {
+        List<InodeId> pack = files.awaitFullPack();
+        // Nothing would collect contents that are stored after the journal was discarded.
+        Optional.ofNullable(held.current()).ifPresent(held::awaitRenewal);
+        files.store(pack);
     }
 
     @CanIgnoreReturnValue

@@ -38,7 +38,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
             return deferred::get;
         }
         Supplier<ContentsOutcome> request = cluster.prepare(intent, command, fence);
-        return () -> files.observed(id, request.get());
+        return () -> files.committed(id, command, request.get());
     }
 
     /** Returns the outcome if the command can wait for the journal. Otherwise stores the contents that must precede it. */
@@ -70,6 +70,16 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     @Override
     public boolean canDefer(InodeId inode) {
         return files.canDefer(inode);
+    }
+
+    @Override
+    public boolean canDeferToPack(InodeId inode) {
+        return files.canDeferToPack(inode);
+    }
+
+    @Override
+    public Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command) {
+        return files.deferToPack(intent, command, replicas);
     }
 
     @Override
@@ -128,6 +138,11 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     @Override
     public PlacementOffer allocate(int count, int bytes, Collection<NodeId> avoid) {
         return cluster.allocate(count, bytes, avoid);
+    }
+
+    @Override
+    public PlacementOffer allocateOne(int bytes, Collection<NodeId> avoid, Duration timeout) {
+        return cluster.allocateOne(bytes, avoid, timeout);
     }
 
     @Override

@@ -3,12 +3,16 @@ package io.dbfs.client.lease;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.codec.ContentsCodec;
 import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.contents.HomeCluster;
+import io.dbfs.client.contents.HomeClusters;
+import io.dbfs.client.contents.PackUploader;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.takeover.Intent;
 import io.dbfs.common.takeover.KeptRecord;
 import io.dbfs.common.takeover.KeptStore;
@@ -23,11 +27,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +55,15 @@ final class NewFiles {
     private static final long REQUEST_BYTES = 1 << 20;
     private static final int REQUEST_FILES_MAX = 1_000;
 
+    /** One pack fills while another is being stored. */
+    private static final long PACKED_BYTES_MAX = 2L * PackUploader.BYTES_MAX;
+
+    /** How long a close waits for earlier packs before it stores its file by itself. */
+    private static final Duration ROOM_TIMEOUT = Duration.ofSeconds(1);
+
+    /** How long a batch of names waits for files that are being written, each of which would need a chunk of its own. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(20);
+
     /** This is enough for the files of several full journals. */
     private static final int MOVED_MAX = 16_384;
 
@@ -57,13 +74,23 @@ final class NewFiles {
     /** The clusters whose last reply indicated that they accept deferred contents. */
     private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
 
+    /** The clusters that have stored a chunk since their last failure to store a pack. */
+    private final Set<ClusterId> packing = ConcurrentHashMap.newKeySet();
+
+    /** Each cluster receives one pack at a time, so that no file is uploaded twice. */
+    private final Map<ClusterId, ReentrantLock> uploading = new ConcurrentHashMap<>();
+
+    private final PackUploader packs = new PackUploader();
+    private volatile @Nullable HomeClusters homes;
+
     /** The files are sorted by id, which is their order of creation. */
     private final NavigableMap<Long, NewFile> files = new TreeMap<>();
 
     /** The home clusters of the most recently moved files. */
     private final NavigableMap<Long, ClusterId> moved = new TreeMap<>();
 
-    private long bytes;
+    private long inlineBytes;
+    private long packedBytes;
 
     private static final class NewFile {
         ClusterId home;
@@ -89,6 +116,10 @@ final class NewFiles {
         this.options = options;
     }
 
+    void attach(HomeClusters ofMount) {
+        homes = ofMount;
+    }
+
     synchronized void created(long file, ClusterId home) {
         files.put(file, new NewFile(home));
     }
@@ -107,11 +138,20 @@ final class NewFiles {
                 file.replicas = kept.getReplicas();
                 file.record = record;
                 files.put(entry.newFile(), file);
-                bytes += contents.bytes();
+                count(contents, 1);
             }
         }
         // Contents are stored before their creation is shipped.
         deferred.values().forEach(KeptRecord::release);
+    }
+
+    private void count(FirstContents contents, int sign) {
+        if (contents.needsPack()) {
+            packedBytes += sign * contents.bytes();
+            notifyAll();
+        } else {
+            inlineBytes += sign * contents.bytes();
+        }
     }
 
     private void keep(Intent intent, NewFile file, FirstContents contents) {
@@ -139,7 +179,9 @@ final class NewFiles {
         }
         FirstContents before = file.contents;
         return (before == null ? FirstContents.of(command) : before.then(command)).map(after -> {
-            bytes += before == null ? after.bytes() : 0;
+            if (before == null) {
+                count(after, 1);
+            }
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
             keep(intent, file, after);
@@ -150,6 +192,7 @@ final class NewFiles {
                     /* cloneComplete= */ false,
                     List.of(),
                     /* acceptsInitialize= */ true,
+                    /* acceptsPacks= */ false,
                     /* appliedEarlier= */ false);
         });
     }
@@ -159,8 +202,58 @@ final class NewFiles {
         return file != null && file.contents == null && takesMore(file);
     }
 
+    synchronized boolean canDeferToPack(InodeId inode) {
+        return canDefer(inode) && packing.contains(Objects.requireNonNull(files.get(inode.value())).home);
+    }
+
+    /** As {@link #defer}, for first contents that need a pack. Waits while too many bytes are deferred. */
+    synchronized Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command, int replicas) {
+        InodeId inode = command.files().get(0);
+        return await(() -> packedBytes < PACKED_BYTES_MAX, ROOM_TIMEOUT) && canDeferToPack(inode)
+                ? defer(intent, inode, command, replicas)
+                : Optional.empty();
+    }
+
+    /** Waits briefly for the contents of the files that are being written, if other files are waiting for a pack. */
+    synchronized void awaitWriters() {
+        long newest = files.isEmpty() ? 0 : files.lastKey();
+        boolean unused = await(
+                () -> packedBytes == 0
+                        || files.headMap(newest, /* inclusive= */ false).values().stream()
+                                .allMatch(file -> file.contents != null),
+                CLOSE_TIMEOUT);
+    }
+
+    private synchronized boolean await(BooleanSupplier condition, Duration timeout) {
+        CallDeadline deadline = CallDeadline.after(timeout, options.nanoTime());
+        try {
+            while (!condition.getAsBoolean() && !deadline.hasPassed()) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline.remaining().toNanos());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new FsException(Errno.EINTR, "interrupted while waiting for other new files", e);
+        }
+        return condition.getAsBoolean();
+    }
+
+    /** Waits until the deferred contents fill a pack, and returns its files. */
+    synchronized List<InodeId> awaitFullPack() throws InterruptedException {
+        while (packedBytes < PackUploader.BYTES_MAX) {
+            wait();
+        }
+        List<FirstContents> waiting = files.values().stream()
+                .map(file -> file.contents)
+                .filter(Objects::nonNull)
+                .filter(FirstContents::needsPack)
+                .toList();
+        return split(waiting, PackUploader.BYTES_MAX).get(0).stream()
+                .map(contents -> contents.commit().inode())
+                .toList();
+    }
+
     private boolean takesMore(NewFile file) {
-        return !file.sealed && bytes < BYTES_MAX && accepting.contains(file.home);
+        return !file.sealed && inlineBytes < BYTES_MAX && accepting.contains(file.home);
     }
 
     /** Returns the file's deferred contents, or empty if the cluster is up to date. */
@@ -177,6 +270,16 @@ final class NewFiles {
             accepting.remove(cluster);
         }
         return outcome;
+    }
+
+    /** As {@link #observed}. The commit of a chunk also shows that the nodes have room for packs. */
+    ContentsOutcome committed(ClusterId cluster, ContentsCommand command, ContentsOutcome outcome) {
+        if (outcome.acceptsPacks()
+                && command instanceof ContentsCommand.Commit commit
+                && !commit.data().newChunks().isEmpty()) {
+            packing.add(cluster);
+        }
+        return observed(cluster, outcome);
     }
 
     /** Returns whether a cluster would accept the files of another one. Sends a request unless the answer is cached. */
@@ -271,36 +374,84 @@ final class NewFiles {
         return sealed;
     }
 
-    /** The command is idempotent, so a thread never waits for another one that sends the same file. */
+    /** The command is idempotent, so a thread does not wait for another one that sends the same inline data. */
     private void send(ClusterId home, List<FirstContents> all, Duration timeout) {
-        byReplicas(all).forEach((replicas, contents) -> send(home, replicas, contents, timeout));
-    }
-
-    /** A request has one storage class. Files that are no longer listed have been stored, so the cluster skips them. */
-    private synchronized Map<Integer, List<FirstContents>> byReplicas(List<FirstContents> all) {
-        return all.stream().collect(Collectors.groupingBy(contents -> {
-            NewFile file = files.get(contents.commit().inode().value());
-            return file == null ? 0 : file.replicas;
-        }));
-    }
-
-    private void send(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
-        for (int from = 0, to = 0; from < all.size(); from = to) {
-            for (long size = 0; to < all.size() && size < REQUEST_BYTES && to - from < REQUEST_FILES_MAX; to++) {
-                size += all.get(to).bytes();
+        byReplicas(all, contents -> !contents.needsPack())
+                .forEach((replicas, contents) -> sendInline(home, replicas, contents, timeout));
+        if (all.stream().anyMatch(FirstContents::needsPack)) {
+            ReentrantLock lock = uploading.computeIfAbsent(home, first -> new ReentrantLock(/* fair= */ true));
+            CallDeadline.after(timeout, options.nanoTime()).await("an earlier pack of new files", lock::tryLock);
+            try {
+                byReplicas(all, FirstContents::needsPack)
+                        .forEach((replicas, contents) -> sendPacked(home, replicas, contents, timeout));
+            } finally {
+                lock.unlock();
             }
-            List<FirstContents> part = all.subList(from, to);
+        }
+    }
+
+    /** A request has one storage class. Omits the files that have been stored meanwhile. */
+    private synchronized Map<Integer, List<FirstContents>> byReplicas(
+            List<FirstContents> all, Predicate<FirstContents> wanted) {
+        Map<Integer, List<FirstContents>> groups = new HashMap<>();
+        for (FirstContents contents : all) {
+            NewFile file = files.get(contents.commit().inode().value());
+            if (file != null && wanted.test(contents)) {
+                groups.computeIfAbsent(file.replicas, first -> new ArrayList<>())
+                        .add(contents);
+            }
+        }
+        return groups;
+    }
+
+    private void sendInline(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
+        for (List<FirstContents> part : split(all, REQUEST_BYTES)) {
             observed(
                     home,
                     clusters.of(home)
                             .withReplicas(replicas)
-                            .initialize(
-                                    new ContentsCommand.Initialize(part.stream()
-                                            .map(FirstContents::commit)
-                                            .toList()),
-                                    timeout));
+                            .initialize(new ContentsCommand.Initialize(commits(part)), timeout));
             stored(home, part);
         }
+    }
+
+    /**
+     * The files are closed, so a failure could not be reported. They are stored inline then, which may use the reserve of the
+     * disks. Later files are stored by their own close.
+     */
+    private void sendPacked(ClusterId id, int replicas, List<FirstContents> all, Duration timeout) {
+        HomeCluster home = Objects.requireNonNull(homes).of(id, replicas);
+        boolean failed = false;
+        for (List<FirstContents> part : split(all, PackUploader.capacity(home))) {
+            Optional<ContentsOutcome> outcome = failed ? Optional.empty() : packs.store(home, commits(part), timeout);
+            failed = outcome.isEmpty();
+            if (failed) {
+                packing.remove(id);
+                sendInline(id, replicas, part, timeout);
+            } else {
+                observed(id, outcome.get());
+                stored(id, part);
+            }
+        }
+    }
+
+    private static List<ContentsCommand.Commit> commits(List<FirstContents> part) {
+        return part.stream().map(FirstContents::commit).toList();
+    }
+
+    /** Divides files among requests. A file that exceeds the limit gets a request of its own. */
+    private static List<List<FirstContents>> split(List<FirstContents> all, long bytesMax) {
+        List<List<FirstContents>> parts = new ArrayList<>();
+        for (int from = 0, to = 0; from < all.size(); from = to) {
+            long size = all.get(to++).bytes();
+            while (to < all.size()
+                    && to - from < REQUEST_FILES_MAX
+                    && size + all.get(to).bytes() <= bytesMax) {
+                size += all.get(to++).bytes();
+            }
+            parts.add(all.subList(from, to));
+        }
+        return parts;
     }
 
     private synchronized void stored(ClusterId home, List<FirstContents> part) {
@@ -310,7 +461,7 @@ final class NewFiles {
             if (file != null && file.home.equals(home)) {
                 files.remove(inode);
                 file.record.release();
-                bytes -= contents.bytes();
+                count(contents, -1);
             }
         }
     }
@@ -319,6 +470,8 @@ final class NewFiles {
     synchronized void clear() {
         files.values().forEach(file -> file.record.release());
         files.clear();
-        bytes = 0;
+        inlineBytes = 0;
+        packedBytes = 0;
+        notifyAll();
     }
 }

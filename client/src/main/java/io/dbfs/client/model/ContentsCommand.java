@@ -52,8 +52,12 @@ public sealed interface ContentsCommand {
         }
     }
 
-    /** The first commits of files that were created under a directory lease, with inline bytes only. Idempotent. */
-    record Initialize(List<Commit> commits) implements ContentsCommand {
+    /** The first commits of files that were created under a directory lease, with inline bytes or slices of a pack. Idempotent. */
+    record Initialize(List<Commit> commits, Optional<StoredChunk> pack) implements ContentsCommand {
+        public Initialize(List<Commit> commits) {
+            this(commits, Optional.empty());
+        }
+
         public Initialize {
             commits = List.copyOf(commits);
         }

@@ -207,6 +207,11 @@ final class PlacementPoolTest {
         }
 
         @Override
+        public PlacementOffer allocateOne(int bytes, Collection<NodeId> avoid, Duration timeout) {
+            return allocate(1, bytes, avoid);
+        }
+
+        @Override
         public void abandonChunks(List<ChunkPlacement> chunks) {
             throw new UnsupportedOperationException();
         }

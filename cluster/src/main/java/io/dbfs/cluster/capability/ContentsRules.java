@@ -179,6 +179,7 @@ final class ContentsRules {
     private static OpenRequest open(OpenRequest request, LimitedCaller caller) {
         caller.requireReadable(request.getInode(), request.getEpoch(), request.getCapability());
         return request.toBuilder()
+                .setInlinePacks(true)
                 .setWatchedBy(caller.session(request.getWatchedBy()))
                 .build();
     }

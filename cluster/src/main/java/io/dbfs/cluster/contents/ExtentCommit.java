@@ -6,6 +6,7 @@ import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.Extent;
@@ -57,6 +58,14 @@ final class ExtentCommit {
                     Errno.EINVAL,
                     "files: " + operation.getFilesCount() + " (expected: at most "
                             + ContentsLimits.INITIALIZED_FILES_MAX + ")");
+        }
+        if (operation.hasPack()
+                && operation.getFilesCount() > 0
+                && state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            state.chunks()
+                    .registerPack(
+                            operation.getPack(),
+                            Files.requireInode(operation.getFiles(0).getInode()));
         }
         for (CommitOperation file : operation.getFilesList()) {
             if (state.file(Files.requireInode(file.getInode())).isEmpty()) {

@@ -37,8 +37,8 @@ final class RewriteFile {
         }
         state.setWriterClass(command.getStorageClass());
         state.chunks()
-                .register(command.getPack(), InodeId.of(command.getFiles(0).getInode()));
-        state.chunks().find(pack).orElseThrow().setPack(true);
+                .registerPack(command.getPack(), InodeId.of(command.getFiles(0).getInode()));
+
         for (RewriteExtents rewrite : command.getFilesList()) {
             find(state, rewrite).ifPresent(file -> {
                 long inlineBytes = file.getInlineBytes();

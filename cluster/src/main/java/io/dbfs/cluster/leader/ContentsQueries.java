@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Answers clients' reads from a view of the state. */
@@ -48,11 +49,12 @@ final class ContentsQueries {
 
     OpenReply open(ContentsView view, OpenRequest request) {
         InodeId inode = InodeId.of(request.getInode());
-        return open(view, inode, view.attributes(inode), request.getExtentLimit());
+        return open(view, inode, view.attributes(inode), request.getExtentLimit(), PackedReplies.inlined(request));
     }
 
-    private OpenReply open(ContentsView view, InodeId inode, FileAttributes attributes, int extentLimit) {
-        Extents found = extents(view, inode, 0, Long.MAX_VALUE, extentLimit);
+    private OpenReply open(
+            ContentsView view, InodeId inode, FileAttributes attributes, int extentLimit, Predicate<Extent> inlined) {
+        Extents found = extents(view, inode, 0, Long.MAX_VALUE, extentLimit, inlined);
         return OpenReply.newBuilder()
                 .setAttributes(attributes)
                 .addAllExtents(found.extents)
@@ -68,7 +70,7 @@ final class ContentsQueries {
             throw new FsException(Errno.EINVAL, "range: " + request.getOffset() + " + " + request.getLength());
         }
         InodeId inode = InodeId.of(request.getInode());
-        Extents found = extents(view, inode, request.getOffset(), end, request.getExtentLimit());
+        Extents found = extents(view, inode, request.getOffset(), end, request.getExtentLimit(), extent -> true);
         FileAttributes attributes = view.attributes(inode);
         return GetExtentsReply.newBuilder()
                 .setAttributes(attributes)
@@ -111,7 +113,7 @@ final class ContentsQueries {
             FileAttributes attributes = view.attributes(InodeId.of(id));
             reply.addFiles(attributes);
             if (inlineLeft > 0 && attributes.getExists()) {
-                OpenReply map = open(view, InodeId.of(id), attributes, SMALL_MAP_EXTENTS);
+                OpenReply map = open(view, InodeId.of(id), attributes, SMALL_MAP_EXTENTS, PackedReplies::isShort);
                 int inline = inlineBytes(map);
                 if (map.getComplete() && inline <= inlineLeft) {
                     reply.addMaps(map);
@@ -128,15 +130,17 @@ final class ContentsQueries {
                 .map(ChunkInfo::getId)
                 .collect(Collectors.toSet());
         return map.getExtentsList().stream()
-                .filter(extent ->
-                        extent.hasInline() || packs.contains(extent.getChunk().getChunkId()))
+                .filter(extent -> extent.hasInline()
+                        || (PackedReplies.isShort(extent)
+                                && packs.contains(extent.getChunk().getChunkId())))
                 .mapToInt(Extent::getLength)
                 .sum();
     }
 
-    private Extents extents(ContentsView view, InodeId inode, long from, long to, int limit) {
+    private Extents extents(
+            ContentsView view, InodeId inode, long from, long to, int limit, Predicate<Extent> inlined) {
         int most = limit <= 0 ? ContentsLimits.REPLY_ENTRIES_MAX : Math.min(limit, ContentsLimits.REPLY_ENTRIES_MAX);
-        Extents found = new Extents(most);
+        Extents found = new Extents(most, inlined);
         view.extents(inode, from, extent -> extent.getOffset() < to && found.add(extent, id -> chunk(view, id)));
         return found;
     }
@@ -163,22 +167,24 @@ final class ContentsQueries {
 
     private static final class Extents {
         private final int limit;
+        private final Predicate<Extent> inlined;
         private final List<Extent> extents = new ArrayList<>();
         private final Map<Long, ChunkInfo> chunks = new LinkedHashMap<>();
         private int inlineBytes;
         private boolean complete = true;
 
-        Extents(int limit) {
+        Extents(int limit, Predicate<Extent> inlined) {
+            this.inlined = inlined;
             this.limit = limit;
         }
 
-        /** Adds an extent unless the reply is full; the first always fits. Packed bytes count, because they are sent inline. */
+        /** Adds an extent unless the reply is full; the first always fits. Packed bytes count if they are sent inline. */
         boolean add(Extent extent, Function<ChunkId, ChunkInfo> lookup) {
             long id = extent.getChunk().getChunkId();
             ChunkInfo chunk = extent.hasChunk()
                     ? Objects.requireNonNullElseGet(chunks.get(id), () -> lookup.apply(new ChunkId(id)))
                     : null;
-            int bytes = chunk == null || chunk.getPack() ? extent.getLength() : 0;
+            int bytes = chunk == null || (chunk.getPack() && inlined.test(extent)) ? extent.getLength() : 0;
             if (extents.size() == limit
                     || (!extents.isEmpty() && inlineBytes + bytes > ContentsLimits.REPLY_INLINE_BYTES_MAX)) {
                 complete = false;

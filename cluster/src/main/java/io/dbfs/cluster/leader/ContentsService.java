@@ -81,6 +81,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                         .thenCompose(outcome -> copy(request, outcome))
                         .thenApply(outcome -> outcome.toBuilder()
                                 .setAcceptsInitialize(takesBatches && knowsInitialize())
+                                .setAcceptsPacks(group.group().featureLevel() >= FeatureLevel.RELEASE_0_4)
                                 .build()),
                 ContentsOutcome.getDefaultInstance(),
                 observer);
@@ -92,7 +93,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         replies.send(
                 "open",
                 group.readForClient(view -> queries.open(view.at(request.getEpoch()), request))
-                        .thenCompose(packed::open),
+                        .thenCompose(reply -> packed.open(reply, PackedReplies.inlined(request))),
                 OpenReply.getDefaultInstance(),
                 observer);
     }

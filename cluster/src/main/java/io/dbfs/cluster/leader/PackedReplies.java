@@ -7,6 +7,7 @@ import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.OpenReply;
+import io.dbfs.proto.OpenRequest;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.StatReply;
 import java.util.List;
@@ -15,17 +16,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Puts packed bytes into replies as inline extents. A small file therefore takes as few requests as before it was packed, and
- * a mount of an export never needs access to a pack. An extent that cannot be read stays in the reply as a chunk slice, so that
- * only reading those bytes fails. Thread-safe; no method blocks.
+ * a mount of an export never needs access to a pack. Other mounts read long extents from the nodes when they open a file.
+ * An extent that cannot be read stays in the reply as a chunk slice, so that only reading those bytes fails. Thread-safe; no method blocks.
  */
 final class PackedReplies {
     /** Reading ahead is optional and must not delay the file that is being opened. */
     private static final int READ_AHEAD_REQUESTS_MAX = 16;
+
+    /** Longer extents are worth a request of their own. */
+    private static final int SHORT_BYTES_MAX = 32 << 10;
 
     private final PackReader packs;
     private final Executor threads;
@@ -36,9 +41,22 @@ final class PackedReplies {
         this.threads = threads;
     }
 
-    CompletableFuture<OpenReply> open(OpenReply reply) {
+    static boolean isShort(Extent extent) {
+        return extent.getLength() <= SHORT_BYTES_MAX;
+    }
+
+    /** Selects the packed extents whose bytes the reply to this request includes. */
+    static Predicate<Extent> inlined(OpenRequest request) {
+        return extent -> request.getInlinePacks() || isShort(extent);
+    }
+
+    CompletableFuture<OpenReply> open(OpenReply reply, Predicate<Extent> inlined) {
         return complete(
-                reply, reply.getExtentsList(), reply.getChunksList(), Integer.MAX_VALUE, inline -> with(reply, inline));
+                reply,
+                reply.getExtentsList().stream().filter(inlined).toList(),
+                reply.getChunksList(),
+                Integer.MAX_VALUE,
+                inline -> with(reply, inline));
     }
 
     private static OpenReply with(OpenReply reply, UnaryOperator<Extent> inline) {
@@ -67,7 +85,10 @@ final class PackedReplies {
         List<OpenReply> maps = reply.getMapsList();
         return complete(
                 reply,
-                maps.stream().flatMap(map -> map.getExtentsList().stream()).toList(),
+                maps.stream()
+                        .flatMap(map -> map.getExtentsList().stream())
+                        .filter(PackedReplies::isShort)
+                        .toList(),
                 maps.stream().flatMap(map -> map.getChunksList().stream()).toList(),
                 READ_AHEAD_REQUESTS_MAX,
                 inline -> reply.toBuilder()
@@ -101,7 +122,7 @@ final class PackedReplies {
             List<ChunkInfo> chunks,
             int requestsMax,
             Function<UnaryOperator<Extent>, R> rebuild) {
-        if (chunks.stream().noneMatch(ChunkInfo::getPack)) {
+        if (extents.isEmpty() || chunks.stream().noneMatch(ChunkInfo::getPack)) {
             return CompletableFuture.completedFuture(reply);
         }
         try {

@@ -102,6 +102,15 @@ public final class ChunkLedger {
         record.getReplicasList().forEach(node -> ContentsTables.ON_NODE.add(state.changes(), new NodeChunk(node, id)));
     }
 
+    /** As {@link #register}, for a chunk that unrelated files share. */
+    public void registerPack(ChunkInfo pack, InodeId first) {
+        ChunkId id = new ChunkId(pack.getId());
+        if (find(id).isEmpty()) {
+            register(pack, first);
+            require(id).setPack(true);
+        }
+    }
+
     /** Adds to the chunk bytes that a file's extents refer to; negative when extents go. */
     void addLive(ChunkId chunk, InodeId inode, StorageClass storage, long bytes) {
         ChunkRecord.Builder record = require(chunk);
