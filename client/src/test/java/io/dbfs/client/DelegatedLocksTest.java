@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.concurrent.DaemonThreads;
@@ -16,6 +17,7 @@ import io.dbfs.proto.LocksGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.testing.Await;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -179,5 +181,35 @@ final class DelegatedLocksTest extends LocksTest {
             mortal.daemon().fileSystem.unlock(owner(fd, 1), lock(true, 1, 1));
             take(two, second, lock(true, 1, 1));
         }
+    }
+
+    @Test
+    void aNewMirrorEndsADelegationThatIsInUse() throws IOException {
+        lockAndUnlock(one, first);
+        MemoryCluster mirror = system.startMirror(false);
+        try (mirror) {
+            Await.until(
+                    "every call is a commit",
+                    () -> commits(one, () -> IntStream.range(0, 5).forEach(i -> lockAndUnlock(one, first))) == 10);
+        }
+    }
+
+    @Test
+    void aTableWithManyRangesReturnsToTheCluster() {
+        IntStream.range(0, 200).forEach(i -> take(one, first, lock(true, 2L * i, 2L * i)));
+        assertEquals(1, commits(one, () -> take(one, first, lock(true, 500, 500))));
+        TestMount.assertErrno(Errno.EAGAIN, () -> take(two, second, lock(true, 100, 100)));
+    }
+
+    @Test
+    void aGrantedLockIsReportedEvenIfTheAttributesAreUnavailable() {
+        InstantTimeouts outage = new InstantTimeouts();
+        TestMount mount = system.leasingMount(outage);
+        Fd fd = mount.open("file", TestMount.READ_WRITE);
+        lockAndUnlock(mount, fd);
+        two.truncate(second, 1);
+        outage.loseRequests("Contents/Stat");
+        take(mount, fd, BYTE);
+        TestMount.assertErrno(Errno.EAGAIN, () -> take(two, second, BYTE));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.client.contents.PackUploader;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.testing.Await;
@@ -31,7 +32,7 @@ final class MediumFilesTest {
 
     @BeforeEach
     void start() throws IOException {
-        system = TestSystem.withChunkSize(8 << 20);
+        system = TestSystem.withChunkSize(PackUploader.BYTES_MAX);
         reader = system.watchfulMount();
         writer = leased(system.leasingMount(network), "work");
     }

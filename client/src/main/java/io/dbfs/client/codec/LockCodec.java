@@ -42,7 +42,8 @@ final class LockCodec {
                     .setOwner(acquire.owner())
                     .setRange(toProto(acquire.lock()))
                     .setWait(acquire.waits())
-                    .setDelegate(acquire.delegate()));
+                    .setDelegate(acquire.delegate())
+                    .setRepeatsUndecided(true));
         } else if (command instanceof LockCommand.Release release) {
             translated.setRelease(ReleaseLock.newBuilder()
                     .setInode(release.inode().value())
@@ -146,6 +147,7 @@ final class LockCodec {
                 reply.getSettleList().stream()
                         .map(inquiry -> new LockEvents.Inquiry(
                                 inquiry.getId(), new InodeId(inquiry.getInode()), inquiry.getDelegation()))
-                        .toList());
+                        .toList(),
+                reply.getRecallsAll());
     }
 }

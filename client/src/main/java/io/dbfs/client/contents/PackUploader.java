@@ -12,6 +12,7 @@ import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class PackUploader {
      * Commits files whose extents are all in memory, and that fit into a pack together. Files that the cluster already has
      * are skipped.
      *
-     * @param timeout applies to each request to the leader
+     * @param timeout applies to the upload, and again to the commit
      * @return empty if the nodes or the cluster have not accepted a pack, so that nothing is committed
      * @throws FsException if the commit has an unknown outcome
      */
@@ -66,14 +67,16 @@ public final class PackUploader {
     private record Pack(ChunkPlacement placement, StoredChunk chunk) {}
 
     private static Optional<Pack> upload(HomeCluster home, ByteBuffer bytes, Duration timeout) {
-        for (int attempt = 0; attempt < CHAINS_MAX; attempt++) {
+        CallDeadline deadline = CallDeadline.after(timeout, home.nanoTime());
+        for (int attempt = 0; attempt < CHAINS_MAX && !deadline.hasPassed(); attempt++) {
             try {
-                // The caller needs the rest of its time to store the files in another way.
+
                 return Optional.of(send(
                         home,
-                        home.placements().takeWithin(bytes.limit(), timeout.dividedBy(CHAINS_MAX)),
+                        home.placements().takeWithin(bytes.limit(), deadline.remaining()),
                         bytes,
-                        attempt));
+                        attempt,
+                        deadline));
             } catch (ChunkUploadException e) {
                 LOG.warn("attempt {} to store a pack of new files failed: {}", attempt + 1, e.getMessage());
                 e.failedNode().ifPresent(node -> home.placements().discard(node, e.errno() == Errno.ETIMEDOUT));
@@ -85,14 +88,15 @@ public final class PackUploader {
         return Optional.empty();
     }
 
-    private static Pack send(HomeCluster home, ChunkPlacement placement, ByteBuffer bytes, int attempt) {
+    private static Pack send(
+            HomeCluster home, ChunkPlacement placement, ByteBuffer bytes, int attempt, CallDeadline deadline) {
         ChunkUpload upload =
                 home.transport().open(placement, bytes.limit(), home.stalls().limit(attempt));
         try {
             upload.append(bytes);
             long sealedNanos = home.nanoTime().getAsLong();
             CompletableFuture<StoredChunk> stored = upload.seal(/* sync= */ true);
-            home.deadline().awaitDone("the nodes to store a pack", stored);
+            deadline.awaitDone("the nodes to store a pack", stored);
             Pack pack = new Pack(placement, stored.join());
             home.stalls().stored(home.nanoTime().getAsLong() - sealedNanos);
             return pack;

@@ -15,6 +15,6 @@ public record WriteLimits(int inlineBytes, long batchBytes, int batchesMax, Dura
     /** The {@link #inlineBytes} of mounts. */
     public static final int INLINE_BYTES = 32 << 10;
 
-    /** The maximum size of a new file that waits for a pack. It is the most that a commit can have inline if no pack can be stored. */
+    /** The maximum size of a new file that waits for a pack. This is the inline limit of a commit, which is the fallback. */
     static final int PACKED_BYTES_MAX = 1 << 20;
 }

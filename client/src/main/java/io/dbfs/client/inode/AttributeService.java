@@ -295,12 +295,12 @@ public final class AttributeService {
         ContentsAttributes unused = contents(file.identity());
     }
 
-    /** As {@link #renew(OpenFile)}. Returns attributes that are no older than {@code known}. */
-    public ContentsAttributes renew(OpenFile file, ContentsAttributes known) {
+    /** As {@link #renew(OpenFile)}. The attributes are then no older than {@code known}. */
+    public void renew(OpenFile file, ContentsAttributes known) {
         if (known.version() > file.contents().version()) {
             file.observe(known);
         }
-        return contents(file.identity());
+        renew(file);
     }
 
     /** Contents' attributes of a regular file, including uncommitted writes; an empty value for other types. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A regular file that is open on this mount, shared by all its handles. */
 public final class OpenFile {
+    private final Object validation = new Object();
     private final InodeId inode;
     private final FileState state;
     private final FileReader reader;
@@ -190,5 +191,12 @@ public final class OpenFile {
     /** Returns the allocated bytes without those of buffered writes. */
     long committedAllocatedBytes() {
         return state.committed().allocatedBytes();
+    }
+
+    /** Runs one check of the kernel's pages at a time, so that none succeeds while another is still dropping them. */
+    public void validatePages(Runnable check) {
+        synchronized (validation) {
+            check.run();
+        }
     }
 }

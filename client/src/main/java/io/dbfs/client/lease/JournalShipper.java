@@ -84,7 +84,7 @@ final class JournalShipper {
         List<InodeId> pack = files.awaitFullPack();
         // Nothing would collect contents that are stored after the journal was discarded.
         Optional.ofNullable(held.current()).ifPresent(held::awaitRenewal);
-        files.store(pack);
+        files.storeWithin(pack, CLUSTER_TIMEOUT);
     }
 
     @CanIgnoreReturnValue

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -247,7 +248,7 @@ final class NewFiles {
                 .filter(Objects::nonNull)
                 .filter(FirstContents::needsPack)
                 .toList();
-        return split(waiting, PackUploader.BYTES_MAX).get(0).stream()
+        return first(waiting, PackUploader.BYTES_MAX).stream()
                 .map(contents -> contents.commit().inode())
                 .toList();
     }
@@ -304,6 +305,11 @@ final class NewFiles {
                     send(home, contents, left);
                     return home;
                 }));
+    }
+
+    /** As {@link #store}, with this timeout for each request. */
+    void storeWithin(List<InodeId> inodes, Duration timeout) {
+        seal(inodes).forEach((home, contents) -> send(home, contents, timeout));
     }
 
     /**
@@ -376,13 +382,13 @@ final class NewFiles {
 
     /** The command is idempotent, so a thread does not wait for another one that sends the same inline data. */
     private void send(ClusterId home, List<FirstContents> all, Duration timeout) {
-        byReplicas(all, contents -> !contents.needsPack())
+        byReplicas(home, all, contents -> !contents.needsPack())
                 .forEach((replicas, contents) -> sendInline(home, replicas, contents, timeout));
         if (all.stream().anyMatch(FirstContents::needsPack)) {
             ReentrantLock lock = uploading.computeIfAbsent(home, first -> new ReentrantLock(/* fair= */ true));
             CallDeadline.after(timeout, options.nanoTime()).await("an earlier pack of new files", lock::tryLock);
             try {
-                byReplicas(all, FirstContents::needsPack)
+                byReplicas(home, all, FirstContents::needsPack)
                         .forEach((replicas, contents) -> sendPacked(home, replicas, contents, timeout));
             } finally {
                 lock.unlock();
@@ -390,22 +396,40 @@ final class NewFiles {
         }
     }
 
-    /** A request has one storage class. Omits the files that have been stored meanwhile. */
+    /** A request has one storage class. */
     private synchronized Map<Integer, List<FirstContents>> byReplicas(
-            List<FirstContents> all, Predicate<FirstContents> wanted) {
-        Map<Integer, List<FirstContents>> groups = new HashMap<>();
-        for (FirstContents contents : all) {
-            NewFile file = files.get(contents.commit().inode().value());
-            if (file != null && wanted.test(contents)) {
-                groups.computeIfAbsent(file.replicas, first -> new ArrayList<>())
-                        .add(contents);
-            }
+            ClusterId home, List<FirstContents> all, Predicate<FirstContents> wanted) {
+        return pending(home, all).stream()
+                .filter(wanted)
+                .collect(Collectors.groupingBy(contents -> Objects.requireNonNull(
+                                files.get(contents.commit().inode().value()))
+                        .replicas));
+    }
+
+    /** Omits the files that another thread has stored, or has moved to another cluster. */
+    private synchronized List<FirstContents> pending(ClusterId home, List<FirstContents> all) {
+        return all.stream()
+                .filter(contents -> {
+                    NewFile file = files.get(contents.commit().inode().value());
+                    return file != null && file.home.equals(home);
+                })
+                .toList();
+    }
+
+    /** Returns the files for the next request. A file that exceeds the limit gets a request of its own. */
+    private static List<FirstContents> first(List<FirstContents> all, long bytesMax) {
+        int count = 1;
+        long size = all.get(0).bytes();
+        while (count < Math.min(all.size(), REQUEST_FILES_MAX)
+                && size + all.get(count).bytes() <= bytesMax) {
+            size += all.get(count++).bytes();
         }
-        return groups;
+        return all.subList(0, count);
     }
 
     private void sendInline(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
-        for (List<FirstContents> part : split(all, REQUEST_BYTES)) {
+        for (List<FirstContents> rest = pending(home, all); !rest.isEmpty(); rest = pending(home, rest)) {
+            List<FirstContents> part = first(rest, REQUEST_BYTES);
             observed(
                     home,
                     clusters.of(home)
@@ -421,37 +445,23 @@ final class NewFiles {
      */
     private void sendPacked(ClusterId id, int replicas, List<FirstContents> all, Duration timeout) {
         HomeCluster home = Objects.requireNonNull(homes).of(id, replicas);
-        boolean failed = false;
-        for (List<FirstContents> part : split(all, PackUploader.capacity(home))) {
-            Optional<ContentsOutcome> outcome = failed ? Optional.empty() : packs.store(home, commits(part), timeout);
-            failed = outcome.isEmpty();
-            if (failed) {
+        for (List<FirstContents> rest = pending(id, all); !rest.isEmpty(); rest = pending(id, rest)) {
+            List<FirstContents> part = first(rest, PackUploader.capacity(home));
+            Optional<ContentsOutcome> outcome = packs.store(home, commits(part), timeout);
+            if (outcome.filter(ContentsOutcome::acceptsPacks).isEmpty()) {
                 packing.remove(id);
-                sendInline(id, replicas, part, timeout);
-            } else {
+            }
+            if (outcome.isPresent()) {
                 observed(id, outcome.get());
                 stored(id, part);
+            } else {
+                sendInline(id, replicas, rest, timeout);
             }
         }
     }
 
     private static List<ContentsCommand.Commit> commits(List<FirstContents> part) {
         return part.stream().map(FirstContents::commit).toList();
-    }
-
-    /** Divides files among requests. A file that exceeds the limit gets a request of its own. */
-    private static List<List<FirstContents>> split(List<FirstContents> all, long bytesMax) {
-        List<List<FirstContents>> parts = new ArrayList<>();
-        for (int from = 0, to = 0; from < all.size(); from = to) {
-            long size = all.get(to++).bytes();
-            while (to < all.size()
-                    && to - from < REQUEST_FILES_MAX
-                    && size + all.get(to).bytes() <= bytesMax) {
-                size += all.get(to++).bytes();
-            }
-            parts.add(all.subList(from, to));
-        }
-        return parts;
     }
 
     private synchronized void stored(ClusterId home, List<FirstContents> part) {

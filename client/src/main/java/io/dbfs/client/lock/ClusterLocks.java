@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,6 +42,9 @@ final class ClusterLocks {
     /** The first repetitions of an undecided request need no pause, because they follow the return of a delegation. */
     private static final int ATTEMPTS_WITHOUT_PAUSE = 3;
 
+    /** Each request that waits for an unresponsive mount occupies one of the threads that serve the kernel. */
+    private static final int SLOW_RECALLS_MAX = 16;
+
     private static final String RENEWAL = "a renewal of file locks";
     private static final Future<?> NO_BACKLOG = CompletableFuture.completedFuture(null);
 
@@ -56,12 +60,14 @@ final class ClusterLocks {
     private final LockRecords records;
     private final SlowLockWaits slowWaits;
     private final DeferredReleases deferred;
+    private final Semaphore slowRecalls = new Semaphore(SLOW_RECALLS_MAX);
     /** The owners that hold locks and have also given up a request, which the cluster may have granted or queued. */
     private final Set<Owner> uncertain = ConcurrentHashMap.newKeySet();
 
     /**
      * @param settle waits until the closed locks of a file are released
      * @param commit commits the data that this mount has written to a file
+     * @param releases runs deferred releases and the returns of delegations, which can wait for this cluster
      */
     ClusterLocks(
             LocksClient client,
@@ -71,17 +77,18 @@ final class ClusterLocks {
             long holder,
             LockTimeouts timeouts,
             Executor workers,
+            Executor releases,
             ThreadFactory threads,
             LockRecords records) {
         this.records = records;
 
         this.timeouts = timeouts;
         this.nanoTime = timeouts.nanoTime();
-        this.deferred = new DeferredReleases(timeouts);
+        this.deferred = new DeferredReleases(timeouts, releases);
         this.workers = workers;
         this.ledger = new LockLedger(holder, workers, this::keep, records);
         this.sender = new LockSender(client, ledger, nanoTime, this::pause);
-        this.delegations = new Delegations(requestsDelegations, sender, ledger, records, commit, timeouts, workers);
+        this.delegations = new Delegations(requestsDelegations, sender, ledger, records, commit, timeouts, releases);
         this.renewals =
                 new LockRenewals(ledger, delegations, client, deferred, this::failWaits, settle, nanoTime, workers);
         this.renewer = new LockRenewer(renewals, threads);
@@ -237,16 +244,25 @@ final class ClusterLocks {
      */
     private <R> R afterRecall(Supplier<R> request, Predicate<R> isUndecided) {
         long endNanos = nanoTime.getAsLong() + 2 * timeouts.operationTimeout().toNanos();
-        for (int attempt = 1; ; attempt++) {
-            R reply = request.get();
-            if (!isUndecided.test(reply) || nanoTime.getAsLong() - endNanos >= 0) {
-                return reply;
-            }
+        Supplier<R> repeated = () -> {
             ThreadOperation.current().progressed();
-            if (attempt >= ATTEMPTS_WITHOUT_PAUSE) {
-                pause();
+            return request.get();
+        };
+        R reply = request.get();
+        for (int attempt = 1; attempt < ATTEMPTS_WITHOUT_PAUSE && isUndecided.test(reply); attempt++) {
+            reply = repeated.get();
+        }
+        if (isUndecided.test(reply) && slowRecalls.tryAcquire()) {
+            try {
+                while (isUndecided.test(reply) && endNanos - nanoTime.getAsLong() > 0) {
+                    pause();
+                    reply = repeated.get();
+                }
+            } finally {
+                slowRecalls.release();
             }
         }
+        return reply;
     }
 
     /**

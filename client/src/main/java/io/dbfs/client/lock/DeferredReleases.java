@@ -5,7 +5,9 @@ import io.dbfs.common.InodeId;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,12 +20,15 @@ final class DeferredReleases {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredReleases.class);
 
     private final LockTimeouts timeouts;
+    private final Executor background;
+    private final AtomicBoolean started = new AtomicBoolean();
     private final Queue<Release> releases = new ConcurrentLinkedQueue<>();
     private final ReentrantLock sending = new ReentrantLock();
 
     private record Release(InodeId inode, Future<?> backlog, Runnable request) {}
 
-    DeferredReleases(LockTimeouts timeouts) {
+    DeferredReleases(LockTimeouts timeouts, Executor background) {
+        this.background = background;
         this.timeouts = timeouts;
     }
 
@@ -52,8 +57,21 @@ final class DeferredReleases {
                 .findFirst();
     }
 
+    /** Runs {@link #sendReady} in the background, because the return of a delegation can wait for writes. */
+    void startSending() {
+        if (!isEmpty() && !started.getAndSet(true)) {
+            background.execute(() -> {
+                try {
+                    sendReady();
+                } finally {
+                    started.set(false);
+                }
+            });
+        }
+    }
+
     /** Sends the releases whose data is committed, up to the first timeout. */
-    void sendReady() {
+    private void sendReady() {
         for (Release release : releases) {
             try {
                 if (release.backlog().isDone()) {

@@ -91,7 +91,7 @@ final class Delegation {
      * @param holdsLocks tests whether an owner may hold a lock on any file
      */
     synchronized Optional<Decision> apply(LockCommand command, LongPredicate holdsLocks, long nowNanos) {
-        if (frozen) {
+        if (frozen || locks.held().size() >= LockTable.DELEGATED_LOCKS_MAX) {
             return Optional.empty();
         }
         usedNanos = nowNanos;

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ final class Delegations {
     /** An idle delegation is returned, because it would block other mounts for a whole lease if this host failed. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The pause between two requests for the delegation of one file, if the first one did not pay. */
+    /** The pause between two requests for the delegation of one file, if the first one was refused or ended early. */
     private static final Duration BACKOFF = Duration.ofSeconds(1);
 
     /** Each return is a commit, so this many take a few seconds. */
@@ -57,13 +56,11 @@ final class Delegations {
     private final ConcurrentMap<InodeId, Delegation> held = new ConcurrentHashMap<>();
     private final Cache<InodeId, Boolean> backoff;
 
-    /** The delegations for whose recall a task is queued or running. */
+    /** The delegations for whose return a task is queued or running. */
     private final Set<Long> recalled = ConcurrentHashMap.newKeySet();
 
     /** Returned delegations whose requests still wait at the cluster. A successor needs their records to cancel those. */
     private final Set<Delegation> returnedWithWaits = ConcurrentHashMap.newKeySet();
-
-    private final AtomicBoolean returningIdle = new AtomicBoolean();
 
     /** No delegation is returned before the writes of an earlier daemon are committed. */
     private volatile boolean recovering;
@@ -143,7 +140,7 @@ final class Delegations {
     /** The caller holds the file's gate. */
     private LockOutcome send(Intent intent, InodeId inode, LockCommand command) {
         if (command instanceof LockCommand.Acquire && usable(inode).isPresent()) {
-            // Programs that wait in this way would make the next delegation end just as soon.
+            // Back off, because the next such request would force another return.
             backoff.put(inode, true);
         }
         giveBack(inode);
@@ -204,7 +201,7 @@ final class Delegations {
                                 () -> sender.sendUnder(
                                         lease, new LockCommand.ReturnDelegation(inode, id, Optional.empty())));
             } catch (FsException e) {
-                logFailedReturn(inode, e);
+                LOG.warn("returning the lock delegation of {} failed and will be retried: {}", inode, e.getMessage());
             } finally {
                 recalled.remove(id);
             }
@@ -218,32 +215,23 @@ final class Delegations {
                 delegation.record().release();
             }
         }
-        if (recovering || held.values().stream().noneMatch(this::isDue) || returningIdle.getAndSet(true)) {
-            return;
+        held.values().stream().filter(this::isDue).forEach(this::recall);
+    }
+
+    /** Starts to return every delegation. Does not block. */
+    void recallAll() {
+        for (Delegation delegation : held.values()) {
+            MountLocks unused = delegation.freeze();
+            recall(delegation);
         }
-        workers.execute(() -> {
-            try {
-                List.copyOf(held.values()).stream().filter(this::isDue).forEach(this::tryGiveBack);
-            } finally {
-                returningIdle.set(false);
-            }
-        });
+    }
+
+    private void recall(Delegation delegation) {
+        recall(delegation.inode(), delegation.id(), delegation.lease(), () -> {});
     }
 
     private boolean isDue(Delegation delegation) {
         return delegation.isFrozen() || !delegation.wasUsedAfter(now() - IDLE_NANOS);
-    }
-
-    private void tryGiveBack(Delegation delegation) {
-        try {
-            giveBack(delegation);
-        } catch (FsException e) {
-            logFailedReturn(delegation.inode(), e);
-        }
-    }
-
-    private static void logFailedReturn(InodeId inode, FsException failure) {
-        LOG.warn("returning the lock delegation of {} failed and will be retried: {}", inode, failure.getMessage());
     }
 
     private void giveBack(InodeId inode) {

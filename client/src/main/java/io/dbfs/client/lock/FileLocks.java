@@ -12,6 +12,7 @@ import io.dbfs.client.model.LockEvents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem.Lock;
@@ -33,15 +34,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * File locks, which the files' home clusters keep or delegate. A new owner sees everything the previous one wrote, because
  * data is committed before its lock leaves this mount. Thread-safe; blocks, but never for the time another owner holds a lock.
  */
 public final class FileLocks {
+    private static final Logger LOG = LoggerFactory.getLogger(FileLocks.class);
+    private static final int RELEASE_THREADS = 8;
+
     private final long holder;
     private final boolean requestsDelegations;
     private final OpenFiles openFiles;
@@ -96,8 +105,17 @@ public final class FileLocks {
                         holder,
                         timeouts,
                         workers,
+                        newReleaseThreads(),
                         renewerThreads,
                         new LockRecords(store, id)));
+    }
+
+    /** Each cluster has its own, so that an outage of one does not delay the others. They exit when they are idle. */
+    private Executor newReleaseThreads() {
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                RELEASE_THREADS, RELEASE_THREADS, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), renewerThreads);
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     private void commit(HomeCluster home, InodeId inode) {
@@ -264,9 +282,11 @@ public final class FileLocks {
         InodeId inode = file.inode();
         stats.update(contents, stamp);
         eofPages.free(file);
-        if (!kernelPages.keepAt(inode, contents.version())) {
-            eofPages.dropAllPages(inode);
-        }
+        file.validatePages(() -> {
+            if (!kernelPages.keepAt(inode, contents.version())) {
+                eofPages.dropAllPages(inode);
+            }
+        });
     }
 
     /**
@@ -274,11 +294,20 @@ public final class FileLocks {
      * the delegation started, and their commits invalidate the cached attributes.
      */
     private void revalidate(OpenFile file, ContentsAttributes atDelegation) {
-        long version = stats.renew(file, atDelegation).version();
-        eofPages.free(file);
-        if (!kernelPages.keepAtLeast(file.inode(), version)) {
-            eofPages.dropAllPages(file.inode());
+        try {
+            stats.renew(file, atDelegation);
+        } catch (FsException e) {
+            // The lock is granted, so the call must succeed. Without cached pages, a read repeats the request.
+            LOG.warn("the attributes of the locked file {} are unavailable: {}", file.inode(), e.getMessage());
+            kernelPages.lost(file.inode());
         }
+        long version = file.contents().version();
+        eofPages.free(file);
+        file.validatePages(() -> {
+            if (!kernelPages.keepAtLeast(file.inode(), version)) {
+                eofPages.dropAllPages(file.inode());
+            }
+        });
     }
 
     /** Requests that have waited for longer than {@link SlowWait#SLOW}. Does not block. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * until that owner closes the file (FLUSH), or until the last handle it used is released. Thread-safe.
  */
 final class LockIdentities {
-    /** The ranges are kept by the cluster, so an owner costs the same with any number of them. */
+    /** Ranges are not charged, because the cluster keeps all but a bounded number of delegated ones. */
     private static final HeapBudget.Use OWNER = new HeapBudget.Use("file lock", 1 << 10, Errno.ENOLCK);
 
     @GuardedBy("this")

@@ -40,8 +40,8 @@ final class LockLedger {
     private static final Duration HOLD_MAX = Duration.ofSeconds(2);
 
     /**
-     * A delegation is used only this long after a renewal. That is longer than two renewals take, and shorter than a mirror
-     * needs to replace a cluster that has become unreachable.
+     * A delegation is used only this long after a renewal. That is longer than two renewals take, and it limits how
+     * much work a partitioned mount can lose with its lease.
      */
     private static final long CONFIRMED_NANOS = TimeUnit.SECONDS.toNanos(5);
 

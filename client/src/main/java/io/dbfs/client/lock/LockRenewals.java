@@ -65,7 +65,7 @@ final class LockRenewals implements LockRenewer.Work {
 
     @Override
     public Round round() {
-        deferred.sendReady();
+        deferred.startSending();
         delegations.returnIdle();
         long sent = nanoTime.getAsLong();
         LockLedger.Due renewal = ledger.renewal(sent);
@@ -96,6 +96,9 @@ final class LockRenewals implements LockRenewer.Work {
             LockEvents news = client.keep(request, timeout);
             ledger.renewed(request.lease(), sent);
             ledger.grant(news.grants());
+            if (news.recallsAll()) {
+                delegations.recallAll();
+            }
             news.inquiries().forEach(inquiry -> answer(inquiry, request.lease()));
             return Round.RENEWED;
         } catch (FsException e) {

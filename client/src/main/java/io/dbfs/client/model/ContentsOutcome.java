@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param cloneComplete for a clone: the range is complete, or the source ended
  * @param touched for a touch: the files that exist in the cluster
  * @param acceptsInitialize whether the cluster knows {@link ContentsCommand.Initialize}, and wants more of them
- * @param acceptsPacks whether that command may include a pack
+ * @param acceptsPacks after the commit of a chunk: whether that command may include a pack
  * @param appliedEarlier for an append: the other cluster of a mirror pair had applied it, so it did not create this version
  */
 public record ContentsOutcome(

@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param grants requests that have been granted
  * @param inquiries to be answered once the locks of closed files are released
+ * @param recallsAll whether every delegation must be returned
  */
-public record LockEvents(List<Grant> grants, List<Inquiry> inquiries) {
+public record LockEvents(List<Grant> grants, List<Inquiry> inquiries, boolean recallsAll) {
     public LockEvents {
         grants = List.copyOf(grants);
         inquiries = List.copyOf(inquiries);

@@ -45,7 +45,7 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
     /** An unlock that an earlier daemon has deferred. */
     public record InheritedUnlock(ClusterId cluster, LockCommand.Release request, KeptRecord record) {}
 
-    /** A delegation of an earlier daemon, which that may already have returned. */
+    /** A delegation of an earlier daemon. It may already have been returned. */
     public record InheritedDelegation(
             ClusterId cluster, InodeId inode, long id, long lease, MountLocks locks, KeptRecord record) {}
 

@@ -51,6 +51,7 @@ final class ClusterLocksTest {
                 7,
                 timeouts,
                 Runnable::run,
+                Runnable::run,
                 renewer -> new Thread(() -> {
                     outage.join();
                     renewer.run();

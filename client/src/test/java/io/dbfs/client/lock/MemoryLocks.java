@@ -146,7 +146,7 @@ final class MemoryLocks implements LocksClient {
                 .filter(waiting -> queue.stream().noneMatch(other -> other.ticket() == waiting.ticket()))
                 .map(granted -> new LockEvents.Grant(granted.ticket(), CONTENTS, false))
                 .toList();
-        return new LockEvents(grants, List.of());
+        return new LockEvents(grants, List.of(), false);
     }
 
     /** Whether a renewal is blocked. */

@@ -113,7 +113,7 @@ final class ModelLockCluster {
                 .filter(wait -> !machine.table(wait.inode().value()).isWaiting(wait.ticket()))
                 .map(wait -> new LockEvents.Grant(wait.ticket(), ContentsAttributes.none(wait.inode()), false))
                 .toList();
-        return new LockEvents(grants, recallsFor(renewal.holder()));
+        return new LockEvents(grants, recallsFor(renewal.holder()), false);
     }
 
     /** Advances the clock by a second, in which the mounts renew their leases or lose them. */

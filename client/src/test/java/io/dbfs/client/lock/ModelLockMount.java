@@ -70,6 +70,7 @@ final class ModelLockMount implements LocksClient {
                 holder,
                 new LockTimeouts(Duration.ofSeconds(10), false, this::clock),
                 tasks::add,
+                tasks::add,
                 Thread::new,
                 new LockRecords(KeptStore.open(memory), new ClusterId(1)));
         // This stops only the renewal thread and its pauses, because there is no lease yet.

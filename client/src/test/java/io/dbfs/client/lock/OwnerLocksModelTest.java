@@ -105,6 +105,7 @@ final class OwnerLocksModelTest {
             7,
             new LockTimeouts(Duration.ofSeconds(30), false, () -> 0L),
             tasks::add,
+            tasks::add,
             this::renewer,
             new LockRecords(KeptStore.NONE, new ClusterId(1)));
     private final List<Program> programs = new ArrayList<>();

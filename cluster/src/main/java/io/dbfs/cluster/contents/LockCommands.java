@@ -120,14 +120,16 @@ final class LockCommands {
     }
 
     private void enqueue(LockTable table, FileLock wanted) {
-        switch (DeadlockSearch.run(state.changes(), table, wanted)) {
-            case DEADLOCK -> throw new FsException(Errno.EDEADLK, "the lock would wait for its own owner");
-            case UNKNOWN -> reply.setResult(LockResult.BUSY).setUndecided(true);
-            case NONE -> {
-                table.enqueue(number, wanted);
-                reply.setResult(LockResult.WAITING).setTicket(number);
-                beginLease();
-            }
+        DeadlockSearch.Result search = DeadlockSearch.run(state.changes(), table, wanted);
+        if (search == DeadlockSearch.Result.DEADLOCK) {
+            throw new FsException(Errno.EDEADLK, "the lock would wait for its own owner");
+        }
+        if (search == DeadlockSearch.Result.UNKNOWN && request.getAcquire().getRepeatsUndecided()) {
+            reply.setResult(LockResult.BUSY).setUndecided(true);
+        } else {
+            table.enqueue(number, wanted);
+            reply.setResult(LockResult.WAITING).setTicket(number);
+            beginLease();
         }
     }
 

@@ -95,6 +95,14 @@ final class Allocator {
         });
     }
 
+    /** Returns whether the nodes have room for many more chunks of the full size. */
+    boolean hasAmpleSpace() {
+        int copies = ReplicaCounts.minimum(cluster.get(), StorageClass.getDefaultInstance());
+        return PlacementSize.of(nodes.candidatesAsReported(), copies, settings.chunkSizeBytes(), 0)
+                        .chunkBytes()
+                == settings.chunkSizeBytes();
+    }
+
     private PlacementSize size(List<Candidate> candidates, Copies copies, AllocateRequest request) {
         return PlacementSize.of(candidates, copies.minimum(), settings.chunkSizeBytes(), request.getBytes());
     }

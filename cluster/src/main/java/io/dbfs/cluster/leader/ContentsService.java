@@ -81,7 +81,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                         .thenCompose(outcome -> copy(request, outcome))
                         .thenApply(outcome -> outcome.toBuilder()
                                 .setAcceptsInitialize(takesBatches && knowsInitialize())
-                                .setAcceptsPacks(group.group().featureLevel() >= FeatureLevel.RELEASE_0_4)
+                                .setAcceptsPacks(acceptsPacks(request))
                                 .build()),
                 ContentsOutcome.getDefaultInstance(),
                 observer);
@@ -239,6 +239,13 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                         .toList();
             case OPERATION_NOT_SET -> List.of();
         };
+    }
+
+    private boolean acceptsPacks(ContentsOperation request) {
+        return (request.getCommit().getNewChunksCount() > 0
+                        || request.getInitialize().hasPack())
+                && group.group().featureLevel() >= FeatureLevel.RELEASE_0_4
+                && allocator.hasAmpleSpace();
     }
 
     private boolean knowsInitialize() {

@@ -162,14 +162,19 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         });
     }
 
-    /** Removes the request for a delegation if other mounts also lock the file. */
+    /** A switch to the other cluster of a pair does not wait for mounts, which would continue to grant locks. */
+    private boolean isPaired() {
+        return group.serving().duty().getEpoch() != 0;
+    }
+
+    /** Removes the request for a delegation if other mounts also lock the file, or if the cluster has a mirror. */
     private LockRequest withBackoff(LockRequest request) {
         if (!request.hasAcquire()) {
             return request;
         }
         AcquireLock acquire = request.getAcquire();
         sharing.used(acquire.getInode(), request.getHolder());
-        return acquire.getDelegate() && sharing.isShared(acquire.getInode())
+        return acquire.getDelegate() && (isPaired() || sharing.isShared(acquire.getInode()))
                 ? request.toBuilder()
                         .setAcquire(acquire.toBuilder().clearDelegate())
                         .build()
@@ -357,7 +362,8 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         if (renews) {
             requireLease(request.getHolder());
         }
-        KeepLocksReply.Builder reply = KeepLocksReply.newBuilder().addAllSettle(inquiries.take(request.getHolder()));
+        KeepLocksReply.Builder reply =
+                KeepLocksReply.newBuilder().setRecallsAll(isPaired()).addAllSettle(inquiries.take(request.getHolder()));
         for (WaitingTicket waiting : request.getWaitingList()) {
             InodeId inode = InodeId.of(waiting.getInode());
             if (!view.isWaitingForLock(inode, waiting.getTicket())) {

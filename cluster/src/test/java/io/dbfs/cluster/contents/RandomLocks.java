@@ -88,6 +88,7 @@ final class RandomLocks {
                         .setInode(file.getAsLong())
                         .setOwner(owner())
                         .setWait(random.nextBoolean())
+                        .setRepeatsUndecided(true)
                         .setDelegate(random.nextInt(4) == 0)
                         .setRange(LockRange.newBuilder()
                                 .setFlock(random.nextInt(4) == 0)

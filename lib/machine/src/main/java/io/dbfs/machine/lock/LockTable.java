@@ -19,6 +19,9 @@ public final class LockTable {
     /** The maximum number of locks on one file, and that of waiting requests. A table is stored as one record. */
     public static final int LOCKS_MAX = 4096;
 
+    /** A table with this many locks is not delegated, which bounds the memory that a mount needs for it. */
+    public static final int DELEGATED_LOCKS_MAX = 128;
+
     private static final Comparator<FileLock> BY_START = Comparator.comparingLong(FileLock::start)
             .thenComparingLong(lock -> lock.owner().holder())
             .thenComparingLong(lock -> lock.owner().id())
@@ -79,6 +82,7 @@ public final class LockTable {
 
     public boolean canDelegateTo(long holder) {
         return delegate.isEmpty()
+                && held.size() < DELEGATED_LOCKS_MAX
                 && waiting.isEmpty()
                 && held.stream().allMatch(lock -> lock.owner().holder() == holder);
     }
