@@ -14,6 +14,8 @@ enum Experiment {
     TRANSFER("writes and cold reads of large files", FileWorkloads::transfer),
     ACCESS("sequential and random requests of 4 KiB", FileWorkloads::access),
     SMALLFILES("writes and cold reads of 4 KiB files", FileWorkloads::smallFiles),
+    MEDIUMFILES("writes and cold reads of files of 64 KiB to 1 MiB", FileWorkloads::mediumFiles),
+    LOCKS("locks and unlocks by one program", FileWorkloads::locks),
     METADATA("create, stat, list, rename, unlink, mkdir and rmdir", FileWorkloads::metadata),
     SYNCED("synced overwrites and new files, by 1 and 4 threads", FileWorkloads::synced),
     TREE("tar, find and rm on a tree of small files", FileWorkloads::tree),

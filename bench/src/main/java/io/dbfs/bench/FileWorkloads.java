@@ -5,16 +5,20 @@ import static io.dbfs.bench.DataSize.megabytes;
 
 import io.dbfs.common.FileTrees;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.DoubleAdder;
+import java.util.stream.Stream;
 
 /** The workloads that run on any filesystem. Each method is one round, and starts in empty directories. */
 final class FileWorkloads {
     private static final String OPS = "ops/s";
     private static final String FILES = "files/s";
     private static final int BLOCK_BYTES = 4096;
+    private static final int LOCK_SECONDS_MAX = 5;
     private static final int TREE_DIRECTORIES = 180;
     private static final int FILES_PER_CLIENT = 100;
 
@@ -140,6 +144,38 @@ final class FileWorkloads {
                 "open, read, close files of 4 KiB, cold",
                 FILES,
                 directory -> SmallFiles.read(directory, files));
+    }
+
+    void mediumFiles() throws IOException {
+        List<MediumFiles> sets = Stream.of(64, 256, 1024)
+                .flatMap(size -> Stream.of(1, 4)
+                        .map(threads -> new MediumFiles(size, threads, Math.max(1, options.files(100, 400) / threads))))
+                .toList();
+        for (MediumFiles set : sets) {
+            comparison.measure("medium-write-" + set.id(), "write " + set.label(), FILES, set::write);
+        }
+        comparison.emptyCaches();
+        for (MediumFiles set : sets) {
+            comparison.measure("medium-read-" + set.id(), "read " + set.label() + ", cold", FILES, set::readInOrder);
+        }
+        comparison.emptyCaches();
+        for (MediumFiles set : sets) {
+            comparison.measure(
+                    "medium-shuffled-" + set.id(),
+                    "read " + set.label() + ", cold, shuffled",
+                    FILES,
+                    set::readShuffled);
+        }
+    }
+
+    void locks() throws IOException {
+        comparison.measure("lock-unlock", "lock and unlock a file", OPS, directory -> {
+            try (FileChannel file =
+                    FileChannel.open(Files.createFile(directory.resolve("locked")), StandardOpenOption.WRITE)) {
+                return Pace.atMost(
+                        operations, LOCK_SECONDS_MAX, i -> file.lock().release());
+            }
+        });
     }
 
     void metadata() throws IOException {
