@@ -45,6 +45,20 @@ final class RoundTripTest {
     }
 
     @Test
+    void reopeningALogForEachLineCostsOnlyTheCommit() {
+        mount.put("log", "first\n".getBytes(StandardCharsets.US_ASCII));
+
+        assertEquals(Map.of("Contents/Execute", 10L), mount.calls(() -> {
+            for (int i = 0; i < 10; i++) {
+                Fd fd = mount.open("log", TestMount.WRITE_ONLY | TestMount.APPEND);
+                mount.write(fd, 0, "line\n");
+                mount.close(fd);
+            }
+        }));
+        assertEquals("first\n" + "line\n".repeat(10), new String(mount.get("log"), StandardCharsets.US_ASCII));
+    }
+
+    @Test
     void lookupAndStatOfAFileCostOneCallEach() {
         mount.in("looked-up").put("lookup", new byte[10]);
         TestMount cold = system.patientMount().in("looked-up");

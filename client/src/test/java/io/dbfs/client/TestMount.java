@@ -32,6 +32,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /** A mount with operations as a program uses them, in the root directory. */
 public final class TestMount {
+    static final int WRITE_ONLY = 01;
     public static final int READ_WRITE = 02;
     static final int TRUNCATE = 01000;
     public static final int APPEND = 02000;

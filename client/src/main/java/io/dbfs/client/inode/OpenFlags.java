@@ -20,15 +20,19 @@ public record OpenFlags(int bits) {
 
     private static final int O_NOATIME = 01000000;
 
+    public boolean reads() {
+        return (bits & O_ACCMODE) != O_WRONLY;
+    }
+
     public boolean writes() {
         return (bits & O_ACCMODE) != O_RDONLY;
     }
 
     /** Whether the permission bits rwx allow this access. */
     public boolean areAllowedBy(int permissions) {
-        boolean reads = (bits & O_ACCMODE) != O_WRONLY;
+
         boolean changes = writes() || truncates();
-        return (!reads || (permissions & R_OK) != 0) && (!changes || (permissions & W_OK) != 0);
+        return (!reads() || (permissions & R_OK) != 0) && (!changes || (permissions & W_OK) != 0);
     }
 
     public boolean exclusive() {

@@ -166,15 +166,19 @@ public final class FileOperations {
     }
 
     private void revalidate(OpenFile file, OpenFlags flags) {
-        ContentsAttributes known = flags.writes() ? null : stats.certainContents(file.inode());
-        if (known != null
-                && (known.sizeBytes() == 0 || kernelPages.wasOpenedAt(file.inode(), known.version()))
-                && stats.certainMap(file.inode()) == null) {
-            // Probably no read will reach this daemon.
+        ContentsAttributes known = stats.certainContents(file.inode());
+        if (known != null && !expectsReads(known, flags) && stats.certainMap(file.inode()) == null) {
             file.openedWithoutMap(known);
         } else {
             loadMap(file);
         }
+    }
+
+    /** A file that is unchanged since an earlier open is probably still in the kernel's page cache. */
+    private boolean expectsReads(ContentsAttributes file, OpenFlags flags) {
+        return flags.writes()
+                ? flags.reads()
+                : file.sizeBytes() > 0 && !kernelPages.wasOpenedAt(file.inode(), file.version());
     }
 
     void loadMap(OpenFile file) {
