@@ -31,6 +31,7 @@ final class Worker {
 
     private enum Step {
         EDIT(12),
+        UNPACK(1),
         READ(4),
         LINK(1),
         RENAME(2),
@@ -70,11 +71,7 @@ final class Worker {
         for (int directory = 0; directory < DIRECTORIES; directory++) {
             change(tree().withName("d" + directory, Tree.DIRECTORY), "mkdir", at("d" + directory));
             for (int file = 0; file < FILES_PER_DIRECTORY; file++) {
-                String path = "d" + directory + "/f" + file;
-                model.attempt(tree().withName(path, model.newId()).withContents(path, ByteString.EMPTY));
-                try (Program.Descriptor created = program.open(at(path), "WRONLY CREAT")) {
-                    write(created.number(), path, 0, anySize());
-                }
+                create("d" + directory + "/f" + file, anySize());
             }
         }
         syncAll();
@@ -153,6 +150,7 @@ final class Worker {
         String file = tree().files().isEmpty() ? target : dice.oneOf(tree().files());
         switch (step) {
             case EDIT -> edit(target);
+            case UNPACK -> unpack(dice.oneOf(tree().directories()));
             case READ -> expect(file, program.read("read", at(file)));
             case LINK -> {
                 if (!tree().has(target)) {
@@ -195,6 +193,26 @@ final class Worker {
         } else if (tree().directories().size() >= DIRECTORIES && dice.oneIn(3)) {
             tree().subtree(old).stream().skip(1).forEach(file -> change(tree().without(file), "unlink", at(file)));
             change(tree().without(old), "rmdir", at(old));
+        }
+    }
+
+    /** Replaces the files of a directory in quick succession, so that they share packs under a lease. */
+    private void unpack(String directory) {
+        int packedBytesMax = Math.max(INLINE_BYTES_MAX + 1, largest() / 6);
+        for (int file = 0; file < FILES_PER_DIRECTORY; file++) {
+            String path = directory + "/f" + file;
+            if (tree().has(path)) {
+                change(tree().without(path), "unlink", at(path));
+            }
+            create(path, dice.between(INLINE_BYTES_MAX + 1, packedBytesMax));
+        }
+    }
+
+    private void create(String path, int size) {
+        model.attempt(tree().withName(path, model.newId()).withContents(path, ByteString.EMPTY));
+        writtenFile = OptionalLong.of(tree().id(path));
+        try (Program.Descriptor created = program.open(at(path), "WRONLY CREAT")) {
+            write(created.number(), path, 0, size);
         }
     }
 
