@@ -210,7 +210,7 @@ final class Delegations {
 
     /** Starts to return the delegations that are idle or no longer usable. Does not block. */
     void returnIdle() {
-        for (Delegation delegation : returnedWithWaits) {
+        for (Delegation delegation : List.copyOf(returnedWithWaits)) {
             if (!hasPendingWaits(delegation) && returnedWithWaits.remove(delegation)) {
                 delegation.record().release();
             }

@@ -175,16 +175,15 @@ final class LockLedger {
             Owner placeholder = new Owner(inode, LockOwners.NO_OWNER);
             begin(placeholder);
             end(placeholder, /* granted= */ true);
-            CompletableFuture<Void> unused = committed.thenRun(() -> unfence(placeholder, committed));
+            CompletableFuture<Void> unused = committed.thenRun(() -> unfence(placeholder));
         }
         return true;
     }
 
     /** A loss needs no further report, because the writer has recorded it for fsync and close. */
-    private synchronized void unfence(Owner placeholder, CompletableFuture<Void> committed) {
-        Set<CompletableFuture<Void>> pending = Objects.requireNonNull(unlockedWrites.get(placeholder.inode()));
-        pending.remove(committed);
-        if (pending.isEmpty()) {
+    private synchronized void unfence(Owner placeholder) {
+        Set<CompletableFuture<Void>> pending = unlockedWrites.get(placeholder.inode());
+        if (pending != null && pending.removeIf(CompletableFuture::isDone) && pending.isEmpty()) {
             unlockedWrites.remove(placeholder.inode());
             owners.takeLost(placeholder);
             forget(placeholder, owners.grants(placeholder));

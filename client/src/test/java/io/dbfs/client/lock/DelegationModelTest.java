@@ -270,7 +270,7 @@ final class DelegationModelTest {
             trace.add(program + " has " + cell);
             localGrants += request.pending().granted().join().local() ? 1 : 0;
             for (Program other : programs) {
-                Boolean exclusive = other == program || other.isVoid() ? null : other.held.get(cell);
+                Boolean exclusive = (other == program || other.isVoid()) ? null : other.held.get(cell);
                 assertTrue(
                         exclusive == null || !(exclusive || request.exclusive()), () -> other + " also has the lock");
             }
