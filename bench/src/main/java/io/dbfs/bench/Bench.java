@@ -5,6 +5,7 @@ import io.dbfs.bench.MeasuredSystem.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.concurrent.FutureTask;
 final class Bench {
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(5);
 
     private final Path scripts;
     private final BenchOptions options;
@@ -66,7 +68,10 @@ final class Bench {
         Runnable onSignal = () -> {
             interrupted = true;
             experiments.cancel(false);
-            Uninterruptibles.awaitUninterruptibly(finished);
+            if (!Uninterruptibles.awaitUninterruptibly(finished, CLEANUP_TIMEOUT)) {
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+                System.err.printf("bench: the cleanup timed out; unmount and remove %s/dbfs-bench-*%n", options.data);
+            }
         };
         Runtime.getRuntime().addShutdownHook(new Thread(onSignal, "bench-signal"));
         try (workspace) {
