@@ -119,11 +119,14 @@ final class BenchOptions {
                     mounted.isEmpty() || experiment.runsOnAnyFilesystem(),
                     experiment.id() + " cannot use an existing mount; omit the directory");
         }
-        // The path appears unquoted in mount options, configuration files and shell commands.
+        // These characters have a meaning in mount options, configuration files or shell commands.
+        String path = data.toAbsolutePath().toString();
         require(
-                data.toAbsolutePath().toString().matches("[^\\s,:'\"\\\\]*"),
-                "--data: " + data.toAbsolutePath()
-                        + " (expected: a path without spaces, commas, colons, quotes or backslashes)");
+                path.matches("[^\\p{Cntrl},:'\"\\\\]*") && !path.contains(" #"),
+                "--data: " + path + " (expected: no commas, colons, quotes, backslashes, control characters or ' #')");
+        require(
+                !path.contains(" ") || !peers.contains(Peer.Kind.GLUSTERFS),
+                "--data: " + path + " (expected: a path without spaces, which GlusterFS does not support)");
         require(
                 supernodes() >= SUPERNODES || !experiments.contains(Experiment.FAILOVER),
                 "failover needs three supernode processes; omit --supernodes");

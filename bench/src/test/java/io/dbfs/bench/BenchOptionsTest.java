@@ -50,11 +50,17 @@ final class BenchOptionsTest {
         assertEquals(1, message.lines().count());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'a,b', moosefs", "'a #b', moosefs", "a b, glusterfs"})
+    void anUnusableDataDirectoryIsRefused(String name, String peer, @TempDir Path scratch) throws IOException {
+        String data = Files.createDirectory(scratch.resolve(name)).toString();
+        assertThrows(IllegalArgumentException.class, () -> new BenchOptions(List.of("--data", data, "--peers", peer)));
+    }
+
     @Test
-    void aDataDirectoryThatNeedsQuotingIsRefused(@TempDir Path scratch) throws IOException {
-        List<String> arguments =
-                List.of("--data", Files.createDirectory(scratch.resolve("a b")).toString());
-        assertThrows(IllegalArgumentException.class, () -> new BenchOptions(arguments));
+    void aDataDirectoryMayContainSpaces(@TempDir Path scratch) throws IOException {
+        Path data = Files.createDirectory(scratch.resolve("a b"));
+        assertEquals(data, new BenchOptions(List.of("--data", data.toString())).data);
     }
 
     @Test

@@ -46,10 +46,15 @@ public final class MountProcess implements AutoCloseable {
 
     private boolean isMounted() {
         try {
-            return Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse");
+            return Files.readString(Path.of("/proc/self/mounts")).contains(tableEntry());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the text that identifies this mount in the kernel's table, which escapes spaces. */
+    private String tableEntry() {
+        return " " + mountPoint.toString().replace(" ", "\\040") + " fuse";
     }
 
     /** The mounted directory. */
@@ -66,7 +71,7 @@ public final class MountProcess implements AutoCloseable {
         Shell.tryRun(
                 Path.of("/"),
                 Duration.ofSeconds(20),
-                "grep -q ' " + mountPoint + " fuse' /proc/self/mounts && fusermount -uz '" + mountPoint + "' || true");
+                "grep -qF '" + tableEntry() + "' /proc/self/mounts && fusermount -uz '" + mountPoint + "' || true");
     }
 
     /** Ends it in order if it can, and in any case. */
