@@ -113,6 +113,9 @@ final class Bench {
         if (options.mounted.isPresent()) {
             report.note("Cold workloads may use the caches of the existing mount, which are not emptied.");
         }
+        if (!options.mountOptions.isEmpty()) {
+            report.note("Options of the DBFS mounts: %s", String.join(",", options.mountOptions));
+        }
         if (options.experiments.stream().anyMatch(Experiment::sharesSystems)) {
             measureSharedSystems();
         }
@@ -240,7 +243,8 @@ final class Bench {
     }
 
     private MeasuredSystem start(String name, Path launcher, Layout wanted) throws IOException {
-        MeasuredSystem system = workspace.own(new MeasuredSystem(name, launcher, workspace.newDirectory(), wanted));
+        Path home = workspace.newDirectory();
+        MeasuredSystem system = workspace.own(new MeasuredSystem(name, launcher, home, wanted, options.mountOptions));
         BenchSteps.run("starting " + name, system::start);
         return system;
     }

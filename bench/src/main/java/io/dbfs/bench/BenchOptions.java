@@ -2,6 +2,7 @@ package io.dbfs.bench;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -32,6 +33,8 @@ final class BenchOptions {
               --quick           use smaller defaults for sizes and counts
               --supernodes N    the number of supernode processes (default: 3)
               --no-tls          run DBFS without TLS
+              --mount-option KEY=VALUE
+                                an option for all DBFS mounts, such as read_host_files=false; repeatable
               --data DIR        where all systems store their data (default: a temporary directory)
               --json FILE       also write the figures to this file
 
@@ -43,6 +46,7 @@ final class BenchOptions {
 
     final Set<Experiment> experiments = EnumSet.noneOf(Experiment.class);
     final Set<Peer.Kind> peers = EnumSet.noneOf(Peer.Kind.class);
+    final List<String> mountOptions = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     Optional<Path> mounted = Optional.empty();
     Optional<Path> baselineLauncher = Optional.empty();
@@ -81,6 +85,11 @@ final class BenchOptions {
             case "--only" -> names(option, rest).map(Experiment::named).forEach(experiments::addAll);
             case "--peers" -> names(option, rest).map(Peer.Kind::named).forEach(peers::add);
             case "--data" -> data = writableDirectory(Path.of(value(option, rest)));
+            case "--mount-option" -> {
+                String setting = value(option, rest);
+                require(setting.matches("[\\w.]+=[^,]+"), option + ": " + setting + " (expected: one KEY=VALUE)");
+                mountOptions.add(setting);
+            }
             case "--json" -> {
                 Path file = Path.of(value(option, rest)).toAbsolutePath();
                 require(!Files.isDirectory(file), "--json: " + file + " is a directory (expected: a file)");
@@ -119,6 +128,9 @@ final class BenchOptions {
                     mounted.isEmpty() || experiment.runsOnAnyFilesystem(),
                     experiment.id() + " cannot use an existing mount; omit the directory");
         }
+        require(
+                mounted.isEmpty() || mountOptions.isEmpty(),
+                "--mount-option cannot change an existing mount; omit the directory");
         // These characters have a meaning in mount options, configuration files or shell commands.
         String path = data.toAbsolutePath().toString();
         require(

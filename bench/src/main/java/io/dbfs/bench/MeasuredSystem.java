@@ -49,6 +49,7 @@ final class MeasuredSystem implements Side, Closeable {
     final AdminClient admin;
     private final String name;
     private final Path script;
+    private final List<String> mountOptions;
     private final Optional<Path> certificates;
     private final List<MountProcess> mounts = new CopyOnWriteArrayList<>();
     private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
@@ -76,10 +77,11 @@ final class MeasuredSystem implements Side, Closeable {
         }
     }
 
-    MeasuredSystem(String name, Path script, Path home, Layout layout) throws IOException {
+    MeasuredSystem(String name, Path script, Path home, Layout layout, List<String> mountOptions) throws IOException {
         this.name = name;
         this.script = script;
         this.home = home;
+        this.mountOptions = List.copyOf(mountOptions);
         certificates = layout.tls() ? Optional.of(home.resolve("security")) : Optional.empty();
         if (certificates.isPresent()) {
             TestSecurity.create(certificates.get(), Instant.now());
@@ -93,7 +95,7 @@ final class MeasuredSystem implements Side, Closeable {
                     "replicas: %1$d\nmin_replicas: %1$d".formatted(layout.replicas()));
         }
         servers.addAll(system.servers());
-        mounts.add(system.mainMount("mount", List.of()));
+        mounts.add(system.mainMount("mount", mountOptions));
         admin = new AdminClient(system.supernodeAddresses(), Duration.ofMinutes(2), security(Role.ADMIN));
     }
 
@@ -159,7 +161,9 @@ final class MeasuredSystem implements Side, Closeable {
 
     /** Starts another mount, and returns its directory. */
     Path mountAgain(String mountName, String... options) throws IOException {
-        MountProcess mount = system.mount(mountName, List.of(options));
+        List<String> all = new ArrayList<>(mountOptions);
+        all.addAll(List.of(options));
+        MountProcess mount = system.mount(mountName, all);
         mounts.add(mount);
         mount.start(servers);
         return mount.path();

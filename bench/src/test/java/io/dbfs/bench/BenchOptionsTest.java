@@ -38,6 +38,8 @@ final class BenchOptionsTest {
             --data missing                  | not a writable directory
             --json missing/figures.json     | not a writable directory
             --json /                        | expected: a file
+            --mount-option leases           | expected: one KEY=VALUE
+            --mount-option leases=false .   | omit the directory
             --only readme .                 | omit the directory
             --only failover --supernodes 1  | omit --supernodes
             --only failover --peers moosefs | only on DBFS
