@@ -156,6 +156,11 @@ missing_packages() {
         command -v mfschunkserver >/dev/null || echo moosefs-chunkserver
         command -v mfsmount >/dev/null || echo moosefs-client
         ;;
+      delay)
+        command -v tc >/dev/null || echo iproute2
+        command -v wirefilter >/dev/null || echo vde-wirefilter
+        command -v python3 >/dev/null || echo python3
+        ;;
       bench)
         command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2

@@ -113,6 +113,13 @@ final class Bench {
         if (options.mounted.isPresent()) {
             report.note("Cold workloads may use the caches of the existing mount, which are not emptied.");
         }
+        if (options.delayMillis.isPresent()) {
+            String link = System.getenv("DBFS_BENCH_LINK");
+            if (link == null) {
+                throw new IOException("--delay: the network is not delayed; start the driver with scripts/bench");
+            }
+            report.note("Network delay: %d ms in each direction. DBFS: %s", options.delayMillis.get(), link);
+        }
         if (!options.mountOptions.isEmpty()) {
             report.note("Options of the DBFS mounts: %s", String.join(",", options.mountOptions));
         }
@@ -131,7 +138,8 @@ final class Bench {
         // The peers start first, because missing privileges or packages should fail the run at once.
         List<Side> sides = new ArrayList<>();
         for (Peer.Kind kind : options.peers) {
-            Peer peer = workspace.own(new Peer(kind, scripts.resolve("lib/bench-peer"), workspace.newDirectory()));
+            Path home = workspace.newDirectory();
+            Peer peer = workspace.own(new Peer(kind, scripts.resolve("lib/bench-peer"), home, options.delayMillis));
             BenchSteps.run("starting " + peer.name(), () -> report.note("%s", peer.awaitMounted()));
             sides.add(peer);
         }
@@ -180,7 +188,7 @@ final class Bench {
         List<String> command = new ArrayList<>(
                 List.of(scripts + "/benchmarks/workloads", "--rounds", Integer.toString(options.rounds())));
         sides.forEach(side -> command.add(side.name() + "=" + side.directory()));
-        report.note("%s", BenchHost.run(command.toArray(String[]::new)));
+        report.note("%s", BenchHost.run(BenchHost.onHostNetwork(command.toArray(String[]::new))));
     }
 
     private void measureOwnSystem(Experiment experiment) throws IOException {

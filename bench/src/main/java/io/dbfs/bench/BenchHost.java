@@ -36,6 +36,13 @@ final class BenchHost {
         }
     }
 
+    /** Makes a command leave the isolated network of {@code --delay}, so that it can install packages or build. */
+    static String[] onHostNetwork(String... command) {
+        String namespace = System.getenv("DBFS_BENCH_HOST_NETWORK");
+        Stream<String> prefix = namespace == null ? Stream.of() : Stream.of("nsenter", "--net=" + namespace);
+        return Stream.concat(prefix, Stream.of(command)).toArray(String[]::new);
+    }
+
     /** Stops the process if the thread is interrupted. */
     static void awaitSuccess(String name, Process process) throws IOException {
         try {

@@ -35,6 +35,9 @@ final class BenchOptions {
               --no-tls          run DBFS without TLS
               --mount-option KEY=VALUE
                                 an option for all DBFS mounts, such as read_host_files=false; repeatable
+              --delay MILLISECONDS
+                                delay all packets of all systems in each direction; implies read_host_files=false,
+                                needs root, and installs Debian's vde-wirefilter
               --data DIR        where all systems store their data (default: a temporary directory)
               --json FILE       also write the figures to this file
 
@@ -51,6 +54,7 @@ final class BenchOptions {
     Optional<Path> mounted = Optional.empty();
     Optional<Path> baselineLauncher = Optional.empty();
     Optional<Path> json = Optional.empty();
+    Optional<Integer> delayMillis = Optional.empty();
     Path data = Path.of(System.getProperty("java.io.tmpdir"));
     boolean quick;
     boolean tls = true;
@@ -66,6 +70,9 @@ final class BenchOptions {
             experiments.removeIf(experiment -> mounted.isPresent() && !experiment.runsOnAnyFilesystem());
         }
         validate();
+        if (delayMillis.isPresent()) {
+            mountOptions.add("read_host_files=false");
+        }
     }
 
     static String usage() {
@@ -89,6 +96,11 @@ final class BenchOptions {
                 String setting = value(option, rest);
                 require(setting.matches("[\\w.]+=[^,]+"), option + ": " + setting + " (expected: one KEY=VALUE)");
                 mountOptions.add(setting);
+            }
+            case "--delay" -> {
+                String number = value(option, rest);
+                require(number.matches("[1-9][0-9]?"), option + ": " + number + " (expected: 1 to 99)");
+                delayMillis = Optional.of(Integer.valueOf(number));
             }
             case "--json" -> {
                 Path file = Path.of(value(option, rest)).toAbsolutePath();
@@ -129,8 +141,11 @@ final class BenchOptions {
                     experiment.id() + " cannot use an existing mount; omit the directory");
         }
         require(
-                mounted.isEmpty() || mountOptions.isEmpty(),
-                "--mount-option cannot change an existing mount; omit the directory");
+                mounted.isEmpty() || (mountOptions.isEmpty() && delayMillis.isEmpty()),
+                "--mount-option and --delay cannot change an existing mount; omit the directory");
+        require(
+                delayMillis.isEmpty() || !mountOptions.contains("read_host_files=true"),
+                "--delay: local reads would bypass the network; omit read_host_files=true");
         // These characters have a meaning in mount options, configuration files or shell commands.
         String path = data.toAbsolutePath().toString();
         require(

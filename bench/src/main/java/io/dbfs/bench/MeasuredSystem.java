@@ -109,7 +109,7 @@ final class MeasuredSystem implements Side, Closeable {
 
     void start() throws IOException {
         // The launcher builds its checkout if necessary, which can take longer than a server may take to start.
-        BenchHost.run(script.toString(), "--version");
+        BenchHost.run(BenchHost.onHostNetwork(script.toString(), "--version"));
         servers.forEach(ServerProcess::start);
         // A mount gives up if the supernode does not listen soon enough.
         awaitHealthy();

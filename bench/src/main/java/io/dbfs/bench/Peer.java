@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -36,12 +37,13 @@ final class Peer implements Side, Closeable {
         }
     }
 
-    Peer(Kind kind, Path script, Path home) throws IOException {
+    Peer(Kind kind, Path script, Path home, Optional<Integer> delayMillis) throws IOException {
         this.kind = kind;
         this.home = home;
-        this.script = new ProcessBuilder(script.toString(), kind.title.toLowerCase(Locale.ROOT), home.toString())
-                .redirectError(home.resolve("log").toFile())
-                .start();
+        ProcessBuilder command = new ProcessBuilder(
+                BenchHost.onHostNetwork(script.toString(), kind.title.toLowerCase(Locale.ROOT), home.toString()));
+        delayMillis.ifPresent(millis -> command.environment().put("DBFS_BENCH_DELAY", millis.toString()));
+        this.script = command.redirectError(home.resolve("log").toFile()).start();
     }
 
     /** Returns the package and version of the filesystem once it is usable. */

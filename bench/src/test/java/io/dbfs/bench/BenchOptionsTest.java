@@ -40,6 +40,9 @@ final class BenchOptionsTest {
             --json /                        | expected: a file
             --mount-option leases           | expected: one KEY=VALUE
             --mount-option leases=false .   | omit the directory
+            --delay 0.5                     | expected: 1 to 99
+            --delay 1 .                     | omit the directory
+            --delay 1 --mount-option read_host_files=true | bypass the network
             --only readme .                 | omit the directory
             --only failover --supernodes 1  | omit --supernodes
             --only failover --peers moosefs | only on DBFS
@@ -76,6 +79,13 @@ final class BenchOptionsTest {
     @Test
     void anExistingMountGetsTheExperimentsThatNeedOnlyADirectory() {
         assertEquals(EnumSet.range(Experiment.TRANSFER, Experiment.SMALLCLIENTS), parse(".").experiments);
+    }
+
+    @Test
+    void mountOptionsAccumulateAndADelayDisablesLocalReads() {
+        assertEquals(
+                List.of("leases=false", "read_ahead=8MiB", "read_host_files=false"),
+                parse("--mount-option leases=false --delay 1 --mount-option read_ahead=8MiB").mountOptions);
     }
 
     @Test
