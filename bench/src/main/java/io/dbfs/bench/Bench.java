@@ -157,6 +157,9 @@ final class Bench {
         if (options.experiments.contains(Experiment.PROGRAMS)) {
             BenchSteps.run("programs", BenchSteps.EXPERIMENT_TIMEOUT, () -> measurePrograms(sides));
         }
+        if (options.experiments.contains(Experiment.LOCK_TURNS)) {
+            LockTurnsExperiment.run(sides, options, report);
+        }
         // This comes last, because restarted processes are slow until their JVMs have warmed up.
         if (options.experiments.contains(Experiment.FAILOVER)) {
             List<MeasuredSystem> systems = sides.stream()
@@ -214,6 +217,7 @@ final class Bench {
             case METRICS ->
                 new OverheadExperiment(start("metrics", layout.withMetrics()), start("none", layout), options, report)
                         .metrics();
+            case KEEPER -> KeeperExperiment.run(start("DBFS", layout), options, report);
             case QUOTA_RATES -> quotas().rates(options.rounds(1, 5));
             case QUOTA_OVERSHOOT -> quotas().overshoot();
             case QUOTA_INDEX -> quotas().index(options.files(10_000, 200_000));

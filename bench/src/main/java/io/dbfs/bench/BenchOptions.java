@@ -23,6 +23,7 @@ final class BenchOptions {
             Otherwise it starts three supernode processes, three nodes and a mount with a keeper, all with TLS.
 
               --only NAME,...   the experiments (default: those with an asterisk), or the groups readme, quotas, snapshots
+                                and everyday (mediumfiles, locks, append, synced, tree, programs)
               --peers NAME,...  also measure glusterfs or moosefs; needs root, and installs Debian's packages
               --baseline DIR    also measure the DBFS of this checkout
               --rounds N        the number of rounds (default: 3, or 1 with --quick; more for small differences)

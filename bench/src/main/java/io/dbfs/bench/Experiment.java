@@ -16,18 +16,21 @@ enum Experiment {
     SMALLFILES("writes and cold reads of 4 KiB files", FileWorkloads::smallFiles),
     MEDIUMFILES("writes and cold reads of files of 64 KiB to 1 MiB", FileWorkloads::mediumFiles),
     LOCKS("locks and unlocks by one program", FileWorkloads::locks),
+    APPEND("open, append a line, close", FileWorkloads::append),
     METADATA("create, stat, list, rename, unlink, mkdir and rmdir", FileWorkloads::metadata),
     SYNCED("synced overwrites and new files, by 1 and 4 threads", FileWorkloads::synced),
     TREE("tar, find and rm on a tree of small files", FileWorkloads::tree),
     CLIENTS("large files from 1 and 10 processes", FileWorkloads::largeClients),
     SMALLCLIENTS("small files from 1 and 10 processes", FileWorkloads::smallClients),
     PROGRAMS("PostgreSQL, SQLite, git and tar"),
+    LOCK_TURNS("two mounts that alternate on one lock"),
     FAILOVER("the pause when a leader is killed"),
     ONECOPY("transfer with one replica"),
     COHERENCE("how soon one mount sees the changes of another"),
     SERVICES("copies through gateways, without TLS"),
     TLS("the overhead of TLS"),
     METRICS("the overhead of scraping metrics"),
+    KEEPER("small files on a mount with and without a keeper"),
     QUOTA_RATES("creates and streamed writes with and without a quota"),
     QUOTA_OVERSHOOT("by how much 1, 4 and 16 clients exceed a quota of 1 GiB"),
     QUOTA_INDEX("the lag and the rebuild of the usage index, and dbfs du"),
@@ -64,7 +67,7 @@ enum Experiment {
 
     /** Whether it runs on the systems that the options select. The other experiments start systems of their own. */
     boolean sharesSystems() {
-        return runsOnAnyFilesystem() || this == FAILOVER;
+        return runsOnAnyFilesystem() || this == LOCK_TURNS || this == FAILOVER;
     }
 
     static Set<Experiment> defaults() {
@@ -77,6 +80,7 @@ enum Experiment {
     static Set<Experiment> named(String name) {
         return switch (name) {
             case "readme" -> EnumSet.of(HEADLINE, FAILOVER);
+            case "everyday" -> EnumSet.of(MEDIUMFILES, LOCKS, APPEND, SYNCED, TREE, PROGRAMS);
             case "quotas" -> EnumSet.range(QUOTA_RATES, QUOTA_INDEX);
             case "snapshots" -> EnumSet.range(SNAPSHOT_PAUSE, SNAPSHOT_COMMITS);
             default ->

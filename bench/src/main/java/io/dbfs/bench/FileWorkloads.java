@@ -19,6 +19,7 @@ final class FileWorkloads {
     private static final String FILES = "files/s";
     private static final int BLOCK_BYTES = 4096;
     private static final int LOCK_SECONDS_MAX = 5;
+    private static final int APPEND_SECONDS_MAX = 5;
     private static final int TREE_DIRECTORIES = 180;
     private static final int FILES_PER_CLIENT = 100;
 
@@ -178,6 +179,17 @@ final class FileWorkloads {
         });
     }
 
+    void append() throws IOException {
+        String line = "x".repeat(79) + "\n";
+        comparison.measure("append", "open, append a line, close", OPS, directory -> {
+            // A log is usually stored already, whereas a new file can still be in the memory of the mount.
+            Path log = directory.resolve("log");
+            Transfer.upload(log, BLOCK_BYTES, BLOCK_BYTES);
+            return Pace.atMost(
+                    operations, APPEND_SECONDS_MAX, i -> Files.writeString(log, line, StandardOpenOption.APPEND));
+        });
+    }
+
     void metadata() throws IOException {
         comparison.measure("create", "create empty files", OPS, directory -> SmallFiles.create(directory, files));
         comparison.emptyCaches();
@@ -248,7 +260,7 @@ final class FileWorkloads {
         comparison.measure(
                 "tree-find", "find in the tree, cold", FILES, directory -> count / seconds(directory, "find tree"));
         comparison.measure(
-                "tree-remove", "rm -r of the tree", FILES, directory -> count / seconds(directory, "rm -r tree"));
+                "tree-remove", "rm -rf of the tree", FILES, directory -> count / seconds(directory, "rm -rf tree"));
     }
 
     void largeClients() throws IOException {

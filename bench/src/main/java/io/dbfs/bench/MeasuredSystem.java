@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 /** The servers of a DBFS system and a mount with a keeper, started on loopback by the launcher that users run. */
 final class MeasuredSystem implements Side, Closeable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String MOUNT_WITHOUT_KEEPER = "without-keeper";
     private static final FreePorts PORTS = new FreePorts(new SecureRandom());
 
     final Path home;
@@ -102,7 +103,7 @@ final class MeasuredSystem implements Side, Closeable {
     private ProcessBuilder command(List<String> arguments) {
         List<String> all = new ArrayList<>(arguments);
         if (arguments.get(0).equals("mount")) {
-            all.add("--keeper");
+            all.add(arguments.contains(home.resolve(MOUNT_WITHOUT_KEEPER).toString()) ? "--no-keeper" : "--keeper");
         }
         return DbfsLauncher.of(script).command(all);
     }
@@ -167,6 +168,11 @@ final class MeasuredSystem implements Side, Closeable {
         mounts.add(mount);
         mount.start(servers);
         return mount.path();
+    }
+
+    /** Starts another mount that has no keeper, and returns its directory. */
+    Path mountWithoutKeeper() throws IOException {
+        return mountAgain(MOUNT_WITHOUT_KEEPER);
     }
 
     /** Starts a gateway with these lines of configuration, and returns its address. */

@@ -142,6 +142,27 @@ final class ComparisonTest {
     }
 
     @Test
+    void eachAppendAddsALine() throws IOException {
+        new FileWorkloads(comparison(), new BenchOptions(List.of("--operations", "3"))).append();
+        assertEquals(4096 + 3 * 80, Files.size(scratch.resolve("DBFS/log")));
+    }
+
+    @Test
+    void lockTurnsAreComparedWithTheBaseline() throws IOException {
+        List<Side> sides = List.of(new Side.Existing("DBFS", scratch), new Side.Existing("baseline", scratch));
+        LockTurnsExperiment.run(sides, new BenchOptions(List.of("--operations", "5")), report);
+        assertTrue(ReportText.of(report).contains("DBFS / baseline"), ReportText.of(report));
+    }
+
+    @Test
+    void aStaleCounterFailsTheLockTurns() throws IOException {
+        Path file = Files.createFile(scratch.resolve("file"));
+        Path stale = Files.write(scratch.resolve("stale"), new byte[Long.BYTES]);
+        IOException failure = assertThrows(IOException.class, () -> LockTurnsExperiment.turnsPerSecond(file, stale, 2));
+        assertEquals("the lock holder read 0 (expected: 1)", failure.getMessage());
+    }
+
+    @Test
     void systemsStopBeforeTheirDirectoriesAreRemoved() throws IOException {
         AtomicBoolean hadDirectory = new AtomicBoolean();
         Workspace workspace = new Workspace(scratch);
