@@ -1,5 +1,8 @@
 package io.dbfs.common.takeover;
 
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -14,6 +17,9 @@ import java.nio.ByteOrder;
 final class Block {
     static final int HEADER_BYTES = 64;
     static final int FREE = 0;
+
+    /** Up to this size, a temporary array is cheaper than an encoder for direct memory. */
+    private static final int COPIED_BYTES_MAX = 1 << 10;
 
     private static final int CAPACITY = 0;
     private static final int KIND = 4;
@@ -109,5 +115,18 @@ final class Block {
 
     void put(byte[] payload) {
         bytes.put(HEADER_BYTES, payload);
+    }
+
+    /** Writes a message whose length was passed to {@link #describe}. */
+    void put(MessageLite message) {
+        if (message.getSerializedSize() <= COPIED_BYTES_MAX) {
+            put(message.toByteArray());
+            return;
+        }
+        try {
+            message.writeTo(CodedOutputStream.newInstance(payload()));
+        } catch (IOException e) {
+            throw new IllegalStateException("a message is longer than its record", e);
+        }
     }
 }

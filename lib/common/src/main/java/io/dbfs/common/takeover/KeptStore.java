@@ -1,6 +1,7 @@
 package io.dbfs.common.takeover;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,8 +38,6 @@ public final class KeptStore {
 
     /** No daemon opens 2^40 handles, and no mount has 2^23 daemons. */
     private static final int NUMBERS_PER_GENERATION_BITS = 40;
-
-    private static final byte[] EMPTY = new byte[0];
 
     private final @Nullable Blocks blocks;
     private final ByteBuffer header;
@@ -117,11 +116,11 @@ public final class KeptStore {
 
     /** Adds a record without a payload. */
     public KeptRecord add(RecordKind kind, long owner, long key) {
-        return add(kind, 0, owner, key, EMPTY);
+        return add(kind, 0, owner, key, Empty.getDefaultInstance());
     }
 
     public KeptRecord add(RecordKind kind, long owner, long key, MessageLite payload) {
-        return isKept() ? add(kind, 0, owner, key, payload.toByteArray()) : KeptRecord.NONE;
+        return add(kind, 0, owner, key, payload);
     }
 
     /**
@@ -132,20 +131,21 @@ public final class KeptStore {
         if (!isKept()) {
             return KeptRecord.NONE;
         }
-        KeptRecord record = add(kind, intent.id(), owner, key, payload.toByteArray());
+        KeptRecord record = add(kind, intent.id(), owner, key, payload);
         intent.atEnd(record.retain()::release);
         return record;
     }
 
-    private KeptRecord add(RecordKind kind, long intent, long owner, long key, byte[] payload) {
+    private KeptRecord add(RecordKind kind, long intent, long owner, long key, MessageLite payload) {
         if (blocks == null) {
             return KeptRecord.NONE;
         }
         if (kind.format() > header.getLong(FORMAT_AT)) {
             raiseFormat(kind.format());
         }
-        Block block = blocks.take(payload.length);
-        block.describe(payload.length, lastOrder.incrementAndGet(), intent, owner, key);
+        int length = payload.getSerializedSize();
+        Block block = blocks.take(length);
+        block.describe(length, lastOrder.incrementAndGet(), intent, owner, key);
         block.put(payload);
         block.setKind(kind.code());
         return new KeptRecord(blocks, block);
