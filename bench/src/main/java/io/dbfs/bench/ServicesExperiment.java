@@ -79,8 +79,9 @@ final class ServicesExperiment {
                 mount,
                 local);
         warmUp(uploads);
-        report.note("The reported times are fixed reference values of another system and host, and are not comparable.");
-measure("upload", uploads, sizes, () -> {}, this::upload);
+        report.note(
+                "The reported times are fixed reference values of another system and host, and are not comparable.");
+        measure("upload", uploads, sizes, () -> {}, this::upload);
 
         List<Route> downloads = List.of(
                 route("streaming", streaming, 5.6, 13, 28, 160),

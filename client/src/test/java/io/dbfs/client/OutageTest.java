@@ -318,6 +318,9 @@ final class OutageTest {
         assertWaitsFor(
                 LOCKS,
                 () -> kernel.lock(owner(fd), EXCLUSIVE, false).ask(Caller.ROOT).join());
+        // This recalls the delegation, under which the unlock would need no request.
+        Fd theirs = other.in("leased").open("file", TestMount.READ_WRITE);
+        assertTrue(other.fileSystem.testLock(owner(theirs), EXCLUSIVE).isPresent());
         assertWaitsFor(LOCKS, () -> kernel.unlock(owner(fd), EXCLUSIVE));
         assertArrayEquals(random(200_000), other.in("leased").get("file"));
     }

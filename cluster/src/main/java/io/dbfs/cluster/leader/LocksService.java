@@ -283,7 +283,8 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     public void listLocks(ListLocksRequest request, StreamObserver<ListLocksReply> observer) {
         replies.send(
                 "listLocks",
-                group.readForClient(this::recallListed).thenCompose(recalls -> CompletableFuture.allOf(recalls.toArray(CompletableFuture<?>[]::new)))
+                group.readForClient(this::recallListed)
+                        .thenCompose(recalls -> CompletableFuture.allOf(recalls.toArray(CompletableFuture<?>[]::new)))
                         .thenCompose(returned -> group.readForClient(view -> ListLocksReply.newBuilder()
                                 .addAllLocks(view.listLocks(LISTED_MAX))
                                 .build())),
@@ -292,10 +293,12 @@ final class LocksService extends LocksGrpc.LocksImplBase {
     }
 
     /** Only the delegates know the current locks of their files. They can obtain the delegations again at once. */
-    private List<CompletableFuture<Void>> recallListed(ContentsView view) { return view.listLocks(LISTED_MAX).stream()
+    private List<CompletableFuture<Void>> recallListed(ContentsView view) {
+        return view.listLocks(LISTED_MAX).stream()
                 .map(lock -> InodeId.of(lock.getInode()))
                 .distinct()
-                .flatMap(inode -> view.lockDelegate(inode).map(mount -> recall(inode, mount)).stream()).toList();
+                .flatMap(inode -> view.lockDelegate(inode).map(mount -> recall(inode, mount)).stream())
+                .toList();
     }
 
     @Override
