@@ -216,6 +216,7 @@
               <includes>
                 <include>**/Memory*.class</include>
                 <include>io/dbfs/machine/memory/*.class</include>
+                <include>io/dbfs/cluster/contents/*Machine*.class</include>
                 <include>**/FixedHostStatistics.class</include>
                 <include>**/RpcCounter*.class</include>
                 <include>**/TestAuthority*.class</include>
