@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class SegmentWriter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentWriter.class);
     private static final int BLOCK_BYTES = SegmentHeader.BYTES;
+    private static final byte[] PADDING = new byte[BLOCK_BYTES];
 
     private final FileChannel channel;
     /** Whether each write is durable when it returns. */
@@ -101,9 +102,7 @@ final class SegmentWriter implements Closeable {
 
     private void write() throws IOException {
         int filled = buffer.position();
-        while (buffer.position() % BLOCK_BYTES != 0) {
-            buffer.put((byte) 0);
-        }
+        buffer.put(PADDING, 0, Math.floorMod(-filled, BLOCK_BYTES));
         WholeBuffers.write(channel, bufferOffset, buffer.flip());
         int begun = filled % BLOCK_BYTES;
         buffer.clear();
