@@ -190,7 +190,9 @@ public final class FileWriter {
 
     /** Returns a future that completes when everything written so far is committed or refused. */
     public CompletableFuture<Void> committed() {
-        written.addAll(file.writes());
+        if (file.writes().isDirty()) {
+            written.addAll(file.writes());
+        }
         return written.done();
     }
 
