@@ -79,6 +79,8 @@ def sql(path, statement):
     """Returns the first column of the result, or None if another program has locked the database."""
     try:
         if path not in DATABASES:
+            while DATABASES:
+                DATABASES.popitem()[1].close()
             DATABASES[path] = sqlite3.connect(path, timeout=1, isolation_level=None)
         # EXTRA also syncs the removal of the rollback journal, which is the commit.
         DATABASES[path].execute("pragma synchronous=extra")
@@ -87,7 +89,8 @@ def sql(path, statement):
     except sqlite3.DatabaseError as error:
         if error.sqlite_errorname == "SQLITE_BUSY":
             return None
-        raise OSError(errno.EIO, f"{error.sqlite_errorname}: {error}") from error
+        damaged = error.sqlite_errorname.startswith(("SQLITE_CORRUPT", "SQLITE_NOTADB"))
+        raise OSError(errno.EUCLEAN if damaged else errno.EIO, f"{error.sqlite_errorname}: {error}") from error
 
 
 CALLS = {

@@ -2,14 +2,14 @@ package io.dbfs.test.thrasher;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +30,7 @@ final class Locks {
     private static final long OVERLAP_MILLIS = 500;
 
     private final Thrasher run;
-    private final Queue<SqliteDatabase> unchecked = new ConcurrentLinkedQueue<>();
+    private final Deque<SqliteDatabase> unchecked = new ConcurrentLinkedDeque<>();
     private final AtomicInteger databases = new AtomicInteger();
     private final Map<String, NavigableSet<Long>> synced = new ConcurrentHashMap<>();
 
@@ -73,7 +73,7 @@ final class Locks {
     }
 
     /** Pauses for a moment, and then until it is this mount's turn. Returns false at the end of the round. */
-    boolean awaitTurn(Round round, ClientMount mount, Dice dice) {
+    private boolean awaitTurn(Round round, ClientMount mount, Dice dice) {
         List<ClientMount> mounts = run.clients().mounts();
         long offsetMillis = mounts.indexOf(mount) * TURN_MILLIS;
         do {
@@ -86,10 +86,22 @@ final class Locks {
         return !round.isOver();
     }
 
-    SqliteDatabase newDatabase() {
-        SqliteDatabase database = new SqliteDatabase(run, DIRECTORY + "/" + databases.incrementAndGet() + ".db");
-        unchecked.add(database);
-        return database;
+    void newDatabase(Round round) {
+        unchecked.add(new SqliteDatabase(run, round, DIRECTORY + "/" + databases.incrementAndGet() + ".db"));
+    }
+
+    void workOnDatabase(Round round, ClientMount mount, Program program, Dice dice) {
+        while (awaitTurn(round, mount, dice) && !round.hasCrashed(mount)) {
+            currentDatabase(round).step(program, mount);
+        }
+    }
+
+    /** Replaces a database that may be damaged, so that the checks continue after a fault. */
+    private synchronized SqliteDatabase currentDatabase(Round round) {
+        if (unchecked.isEmpty() || (unchecked.getLast().mayBeDamaged() && !round.hasReleasedAllLocks())) {
+            newDatabase(round);
+        }
+        return unchecked.getLast();
     }
 
     private void increment(Round round, Program.Descriptor file, String kind) {
@@ -113,7 +125,7 @@ final class Locks {
     }
 
     /** Accepts that the counters have gone back. */
-    void forget() {
+    synchronized void forget() {
         synced.clear();
         unchecked.clear();
     }

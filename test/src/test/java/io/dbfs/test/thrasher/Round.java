@@ -94,9 +94,12 @@ final class Round {
                 || (failure.isOneOf("EIO", "ENOLCK") && (had(Event.SWITCH) || disconnected.contains(mount.host())));
     }
 
-    /** Whether any mount may have lost its locks while its programs continue. */
-    boolean mayHaveLostLocks() {
-        return had(Event.SWITCH) || had(Event.FAILOVER) || !disconnected.isEmpty();
+    boolean hasReleasedAllLocks() {
+        return had(Event.SWITCH) || had(Event.FAILOVER);
+    }
+
+    boolean wasDisconnected(Site.Host host) {
+        return disconnected.contains(host);
     }
 
     boolean allowsAtGateway(CallFailure failure, Site.Host host, Duration elapsed) {

@@ -136,10 +136,10 @@ final class Thrasher implements AutoCloseable {
             threads.add(startProgram(
                     workspace.name(), (program, own) -> new Worker(this, round, workspace, program, own).work()));
         }
-        SqliteDatabase database = locks.newDatabase();
+        locks.newDatabase(round);
         for (ClientMount mount : clients().mounts()) {
             threads.add(startProgram(
-                    "sqlite-" + mount.name(), (program, own) -> database.work(round, mount, program, own)));
+                    "sqlite-" + mount.name(), (program, own) -> locks.workOnDatabase(round, mount, program, own)));
             threads.add(startProgram(
                     "turns-" + mount.name(), (program, own) -> locks.workInTurns(round, mount, program, own)));
             for (String kind : Locks.KINDS) {
