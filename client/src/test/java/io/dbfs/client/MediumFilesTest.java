@@ -10,9 +10,12 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.testing.Await;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +79,26 @@ final class MediumFilesTest {
         // Each chunk is synced on two nodes.
         assertTrue(2 * chunks <= 100 && requests <= 100, calls::toString);
         assertStored(1_000);
+    }
+
+    @Test
+    void concurrentSyncsUploadEachFileOnce() {
+        write(30);
+        List<CompletableFuture<Void>> syncs = new ArrayList<>();
+        Map<String, Long> calls = writer.calls(() -> {
+            for (int i = 0; i < 8; i++) {
+                String name = "f" + i;
+                syncs.add(CompletableFuture.runAsync(() -> writer.fsync(writer.open(name, TestMount.READ_WRITE))));
+            }
+            syncs.forEach(CompletableFuture::join);
+        });
+
+        long packs = IntStream.range(0, 30)
+                .mapToObj(i -> system.pack(writer.inode("f" + i)))
+                .distinct()
+                .count();
+        assertEquals(packs, calls.get("chunks"));
+        assertStored(30);
     }
 
     @Test

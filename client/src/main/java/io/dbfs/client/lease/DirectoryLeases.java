@@ -12,6 +12,7 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,11 +38,12 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     private final Connection connection;
     private final TimeSource time;
     private final NewFiles files;
+    private final NewFileSender sender;
     private final LostChanges lost;
     private final HeldLeases held;
     private final JournalShipper shipper;
     private final NamesClient names;
-    private final List<Thread> threads;
+    private final List<Thread> threads = new ArrayList<>();
     private final ConcurrentMap<ClusterId, ContentsClient> clusters = new ConcurrentHashMap<>();
 
     private interface Step {
@@ -52,18 +54,20 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     public DirectoryLeases(Connection connection, LeaseOptions options, KeptStore store) {
         this.time = options.time();
         this.connection = connection;
-        files = new NewFiles(connection::cluster, options, store);
+        files = new NewFiles(options, store);
+        sender = new NewFileSender(files, connection::cluster, options);
         lost = new LostChanges(connection.names(), store);
         held = new HeldLeases(files, lost, options, store);
-        shipper = new JournalShipper(held, files, connection, options);
+        shipper = new JournalShipper(held, files, sender, connection, options);
         LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.time());
         LeasedChanges changes = new LeasedChanges(
                 connection.names(), held, shipper, requests, new LeaseDemand(options), new TreeRemoval(options));
         names = new LeasedNamesClient(connection.names(), held, shipper, changes, lost);
-        threads = List.of(
-                repeating("dbfs-journal", shipper::shipNext),
-                repeating("dbfs-packs", shipper::storeNextPack),
-                repeating("dbfs-leases", requests::renewNext));
+        threads.add(repeating("dbfs-journal", shipper::shipNext));
+        threads.add(repeating("dbfs-leases", requests::renewNext));
+        for (int number = 1; number <= NewFiles.UPLOADS_MAX; number++) {
+            threads.add(repeating("dbfs-packs-" + number, shipper::storeNextPack));
+        }
     }
 
     private Thread repeating(String name, Step step) {
@@ -79,7 +83,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
                     }
                     LockSupport.parkNanos(RETRY_NANOS);
                 } catch (RuntimeException bug) {
-                    // If only this thread exited, the other one could keep leases that are never returned.
+                    // If only this thread exited, the others could keep leases that are never returned.
                     LOG.error("{} failed", name, bug);
                     Optional.ofNullable(held.current()).ifPresent(holder -> held.drop(holder, "an internal error"));
                     LockSupport.parkNanos(RETRY_NANOS);
@@ -90,7 +94,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
 
     /** Starts the threads. Must precede any operation. */
     public void start(MountCaches caches, HomeClusters homes) {
-        files.attach(homes);
+        sender.attach(homes);
         held.attach(caches);
         threads.forEach(Thread::start);
     }
@@ -103,7 +107,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     @Override
     public ContentsClient of(ClusterId cluster) {
         ContentsClient direct = connection.cluster(cluster);
-        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost, 0));
+        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, sender, lost, 0));
     }
 
     /**

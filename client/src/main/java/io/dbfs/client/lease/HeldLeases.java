@@ -20,6 +20,7 @@ import io.dbfs.proto.NameOutcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -247,10 +248,18 @@ final class HeldLeases {
             active.giveBackIdle(LeaseOptions.IDLE_DELAYS * delayNanos);
             long due = due(active);
             if (active.isRevoked() || due > active.journal().applied()) {
-                return new Mark(active, due);
+                return new Mark(active, Math.min(due, beforePartialPack(active)));
             }
             TimeUnit.NANOSECONDS.timedWait(this, delayNanos / 4);
         }
+    }
+
+    /** A batch leaves out the files of a pack that was started recently, because that pack may still fill in time. */
+    private long beforePartialPack(LeaseHolder of) {
+        OptionalLong file = files.oldestAwaitingPack();
+        return file.isEmpty() || of.isExhausted()
+                ? of.journal().length()
+                : of.journal().beforeCreation(file.getAsLong(), nanoTime.getAsLong() - delayNanos / 2);
     }
 
     private long due(LeaseHolder of) {

@@ -40,15 +40,17 @@ final class JournalShipper {
 
     private final HeldLeases held;
     private final NewFiles files;
+    private final NewFileSender sender;
     private final Connection connection;
     private final LeaseOptions options;
 
     /** Fair, so that a thread whose entries were shipped by another returns before the next batch. */
     private final ReentrantLock order = new ReentrantLock(/* fair= */ true);
 
-    JournalShipper(HeldLeases held, NewFiles files, Connection connection, LeaseOptions options) {
+    JournalShipper(HeldLeases held, NewFiles files, NewFileSender sender, Connection connection, LeaseOptions options) {
         this.held = held;
         this.files = files;
+        this.sender = sender;
         this.connection = connection;
         this.options = options;
     }
@@ -84,7 +86,7 @@ final class JournalShipper {
         List<InodeId> pack = files.awaitFullPack();
         // Nothing would collect contents that are stored after the journal was discarded.
         Optional.ofNullable(held.current()).ifPresent(held::awaitRenewal);
-        files.storeWithin(pack, CLUSTER_TIMEOUT);
+        sender.storeWithin(pack, CLUSTER_TIMEOUT);
     }
 
     @CanIgnoreReturnValue
@@ -186,13 +188,13 @@ final class JournalShipper {
             // Nothing would collect contents that are stored after the journal was discarded.
             held.awaitRenewal(holder);
             Duration timeout = Collections.min(List.of(CLUSTER_TIMEOUT.plus(waited), deadline.remaining()));
-            Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, timeout);
+            Map<ClusterId, FsException> failures = sender.storeUpTo(newestFile, timeout);
             if (failures.isEmpty()) {
                 return;
             }
             Set<Integer> homes = held.get(holder::offeredHomes).stream()
                     .map(ClusterId::new)
-                    .filter(home -> !failures.containsKey(home) && files.acceptsFiles(home))
+                    .filter(home -> !failures.containsKey(home) && sender.acceptsFiles(home))
                     .map(ClusterId::value)
                     .collect(Collectors.toSet());
             failures.keySet().forEach(cluster -> held.leaveHome(holder, cluster, homes));

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's contents, with those that are deferred under leases. */
-record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files, LostChanges lost, int replicas)
+record LeasedContentsClient(
+        ClusterId id, ContentsClient cluster, NewFiles files, NewFileSender sender, LostChanges lost, int replicas)
         implements ContentsClient {
     @Override
     public ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
@@ -48,7 +49,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
                 ? files.defer(intent, inodes.get(0), command, replicas)
                 : Optional.empty();
         if (deferred.isEmpty()) {
-            files.store(inodes);
+            sender.store(inodes);
             files.requireHome(id, inodes);
             if (!(command instanceof ContentsCommand.Touch)) {
                 inodes.forEach(lost::requireExisting);
@@ -84,7 +85,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
 
     @Override
     public void storeDeferred(InodeId inode) {
-        files.store(List.of(inode));
+        sender.store(List.of(inode));
         files.requireHome(id, List.of(inode));
     }
 
@@ -109,7 +110,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
 
     @Override
     public List<ContentsAttributes> stat(List<InodeId> inodes) {
-        files.store(deferredOf(inodes));
+        sender.store(deferredOf(inodes));
         files.requireHome(id, inodes);
         return cluster.stat(inodes);
     }
@@ -172,6 +173,6 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
 
     @Override
     public ContentsClient withReplicas(int newReplicas) {
-        return new LeasedContentsClient(id, cluster.withReplicas(newReplicas), files, lost, newReplicas);
+        return new LeasedContentsClient(id, cluster.withReplicas(newReplicas), files, sender, lost, newReplicas);
     }
 }

@@ -1,10 +1,9 @@
 package io.dbfs.client.lease;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.codec.ContentsCodec;
-import io.dbfs.client.connection.Clusters;
-import io.dbfs.client.contents.HomeCluster;
-import io.dbfs.client.contents.HomeClusters;
 import io.dbfs.client.contents.PackUploader;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
@@ -29,35 +28,30 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Regular files whose creation is not shipped yet, with their deferred contents. No other mount can know these files, so clusters need not
  * know about leases. Bounded; thread-safe.
  */
 final class NewFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(NewFiles.class);
-
-    /** These errors are specific to one cluster, so the same request may succeed at another. */
-    private static final Set<Errno> CLUSTER_FAILURES = Set.of(Errno.ETIMEDOUT, Errno.EIO, Errno.EOPNOTSUPP);
-
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final long BYTES_MAX = 8 << 20;
-    private static final long REQUEST_BYTES = 1 << 20;
+
     private static final int REQUEST_FILES_MAX = 1_000;
 
-    /** One pack fills while another is being stored. */
-    private static final long PACKED_BYTES_MAX = 2L * PackUploader.BYTES_MAX;
+    /** The packs that a cluster receives at a time: one is transferred while another waits for the disks. */
+    static final int UPLOADS_MAX = 2;
+
+    /** One pack fills while the others are being stored. */
+    private static final long PACKED_BYTES_MAX = (UPLOADS_MAX + 1L) * PackUploader.BYTES_MAX;
 
     /** How long a close waits for earlier packs before it stores its file by itself. */
     private static final Duration ROOM_TIMEOUT = Duration.ofSeconds(1);
@@ -68,7 +62,6 @@ final class NewFiles {
     /** This is enough for the files of several full journals. */
     private static final int MOVED_MAX = 16_384;
 
-    private final Clusters clusters;
     private final LeaseOptions options;
     private final KeptStore store;
 
@@ -78,20 +71,20 @@ final class NewFiles {
     /** The clusters that have stored a chunk since their last failure to store a pack. */
     private final Set<ClusterId> packing = ConcurrentHashMap.newKeySet();
 
-    /** Each cluster receives one pack at a time, so that no file is uploaded twice. */
-    private final Map<ClusterId, ReentrantLock> uploading = new ConcurrentHashMap<>();
-
-    private final PackUploader packs = new PackUploader();
-    private volatile @Nullable HomeClusters homes;
-
     /** The files are sorted by id, which is their order of creation. */
     private final NavigableMap<Long, NewFile> files = new TreeMap<>();
 
     /** The home clusters of the most recently moved files. */
     private final NavigableMap<Long, ClusterId> moved = new TreeMap<>();
 
+    /** The cluster of each pack that is being stored. */
+    private final Multiset<ClusterId> uploads = HashMultiset.create();
+
     private long inlineBytes;
     private long packedBytes;
+
+    /** The part of {@link #packedBytes} that belongs to files that are not sealed. */
+    private long fillingBytes;
 
     private static final class NewFile {
         ClusterId home;
@@ -101,6 +94,9 @@ final class NewFiles {
 
         /** Whether the contents may be in flight, and therefore must not change. */
         boolean sealed;
+
+        /** Whether a thread is storing the contents in a pack. */
+        boolean uploading;
         /** The replica count of the file's storage class. */
         int replicas;
 
@@ -109,16 +105,16 @@ final class NewFiles {
         NewFile(ClusterId home) {
             this.home = home;
         }
+
+        boolean awaitsPack() {
+            return !sealed && contents != null && contents.needsPack();
+        }
     }
 
-    NewFiles(Clusters clusters, LeaseOptions options, KeptStore store) {
+    NewFiles(LeaseOptions options, KeptStore store) {
         this.store = store;
-        this.clusters = clusters;
-        this.options = options;
-    }
 
-    void attach(HomeClusters ofMount) {
-        homes = ofMount;
+        this.options = options;
     }
 
     synchronized void created(long file, ClusterId home) {
@@ -139,19 +135,29 @@ final class NewFiles {
                 file.replicas = kept.getReplicas();
                 file.record = record;
                 files.put(entry.newFile(), file);
-                count(contents, 1);
+                added(contents);
             }
         }
         // Contents are stored before their creation is shipped.
         deferred.values().forEach(KeptRecord::release);
     }
 
-    private void count(FirstContents contents, int sign) {
+    private void added(FirstContents contents) {
         if (contents.needsPack()) {
-            packedBytes += sign * contents.bytes();
+            packedBytes += contents.bytes();
+            fillingBytes += contents.bytes();
             notifyAll();
         } else {
-            inlineBytes += sign * contents.bytes();
+            inlineBytes += contents.bytes();
+        }
+    }
+
+    private void removed(FirstContents contents) {
+        if (contents.needsPack()) {
+            packedBytes -= contents.bytes();
+            notifyAll();
+        } else {
+            inlineBytes -= contents.bytes();
         }
     }
 
@@ -181,7 +187,7 @@ final class NewFiles {
         FirstContents before = file.contents;
         return (before == null ? FirstContents.of(command) : before.then(command)).map(after -> {
             if (before == null) {
-                count(after, 1);
+                added(after);
             }
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
@@ -238,19 +244,67 @@ final class NewFiles {
         return condition.getAsBoolean();
     }
 
-    /** Waits until the deferred contents fill a pack, and returns its files. */
+    /** Waits until the deferred contents fill a pack. Seals its files, so that no other caller gets them, and returns them. */
     synchronized List<InodeId> awaitFullPack() throws InterruptedException {
-        while (packedBytes < PackUploader.BYTES_MAX) {
+        while (fillingBytes < PackUploader.BYTES_MAX) {
             wait();
         }
         List<FirstContents> waiting = files.values().stream()
-                .map(file -> file.contents)
-                .filter(Objects::nonNull)
-                .filter(FirstContents::needsPack)
+                .filter(NewFile::awaitsPack)
+                .map(file -> Objects.requireNonNull(file.contents))
                 .toList();
-        return first(waiting, PackUploader.BYTES_MAX).stream()
+        List<InodeId> pack = first(waiting, PackUploader.BYTES_MAX).stream()
                 .map(contents -> contents.commit().inode())
                 .toList();
+        seal(pack);
+        return pack;
+    }
+
+    /** Returns the oldest file of the pack that is being filled. */
+    synchronized OptionalLong oldestAwaitingPack() {
+        return files.entrySet().stream()
+                .filter(file -> file.getValue().awaitsPack())
+                .mapToLong(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /**
+     * Reserves some of these sealed files for one pack, so that no file is uploaded twice. {@link #endUpload} must follow,
+     * unless the result is empty because other threads have stored them all.
+     */
+    synchronized List<FirstContents> beginUpload(
+            ClusterId home, List<FirstContents> all, long bytesMax, Duration timeout) {
+        if (!await(
+                () -> pending(home, all).isEmpty()
+                        || (uploads.count(home) < UPLOADS_MAX
+                                && !unreserved(home, all).isEmpty()),
+                timeout)) {
+            throw new FsException(Errno.ETIMEDOUT, "timed out waiting for an earlier pack of new files");
+        }
+        List<FirstContents> unreserved = unreserved(home, all);
+        if (unreserved.isEmpty()) {
+            return List.of();
+        }
+        List<FirstContents> pack = first(unreserved, bytesMax);
+        pack.forEach(contents -> fileOf(contents).uploading = true);
+        uploads.add(home);
+        return pack;
+    }
+
+    synchronized void endUpload(ClusterId home, List<FirstContents> pack) {
+        pending(home, pack).forEach(contents -> fileOf(contents).uploading = false);
+        uploads.remove(home);
+        notifyAll();
+    }
+
+    private List<FirstContents> unreserved(ClusterId home, List<FirstContents> all) {
+        return pending(home, all).stream()
+                .filter(contents -> !fileOf(contents).uploading)
+                .toList();
+    }
+
+    private NewFile fileOf(FirstContents pending) {
+        return Objects.requireNonNull(files.get(pending.commit().inode().value()));
     }
 
     private boolean takesMore(NewFile file) {
@@ -283,59 +337,23 @@ final class NewFiles {
         return observed(cluster, outcome);
     }
 
-    /** Returns whether a cluster would accept the files of another one. Sends a request unless the answer is cached. */
-    boolean acceptsFiles(ClusterId cluster) {
-        try {
-            if (!accepting.contains(cluster)) {
-                observed(
-                        cluster,
-                        clusters.of(cluster).initialize(new ContentsCommand.Initialize(List.of()), PROBE_TIMEOUT));
-            }
-            return true;
-        } catch (FsException e) {
-            LOG.debug("cluster {} cannot take the new files of another one: {}", cluster, e.getMessage());
-            return false;
-        }
+    boolean isAccepting(ClusterId cluster) {
+        return accepting.contains(cluster);
     }
 
-    /** Returns when their clusters have the deferred contents of these files; nothing more is deferred for them. Fails like a request. */
-    void store(List<InodeId> inodes) {
-        seal(inodes)
-                .forEach((home, contents) -> options.deadline().call("the cluster of a new file", left -> {
-                    send(home, contents, left);
-                    return home;
-                }));
+    void stopDeferring(ClusterId cluster) {
+        accepting.remove(cluster);
     }
 
-    /** As {@link #store}, with this timeout for each request. */
-    void storeWithin(List<InodeId> inodes, Duration timeout) {
-        seal(inodes).forEach((home, contents) -> send(home, contents, timeout));
+    void stopPacking(ClusterId cluster) {
+        packing.remove(cluster);
     }
 
-    /**
-     * Stores the deferred contents of all files up to an id. Returns the clusters that failed or timed out; their files
-     * stay deferred.
-     */
-    Map<ClusterId, FsException> storeUpTo(long newest, Duration timeout) {
-        List<InodeId> inodes;
-        synchronized (this) {
-            inodes = files.headMap(newest, /* inclusive= */ true).keySet().stream()
-                    .map(InodeId::new)
-                    .toList();
-        }
-        Map<ClusterId, FsException> failures = new HashMap<>();
-        seal(inodes).forEach((home, contents) -> {
-            try {
-                send(home, contents, timeout);
-            } catch (FsException e) {
-                if (!CLUSTER_FAILURES.contains(e.errno())) {
-                    throw e;
-                }
-                accepting.remove(home);
-                failures.put(home, e);
-            }
-        });
-        return failures;
+    /** Returns all files up to an id. */
+    synchronized List<InodeId> upTo(long newest) {
+        return files.headMap(newest, /* inclusive= */ true).keySet().stream()
+                .map(InodeId::new)
+                .toList();
     }
 
     /** Changes the home cluster of a closed file whose contents are all deferred. Returns false for any other file. */
@@ -350,6 +368,7 @@ final class NewFiles {
             return false;
         }
         file.home = to;
+        file.uploading = false;
         moved.put(inode.value(), to);
         if (moved.size() > MOVED_MAX) {
             moved.pollFirstEntry();
@@ -366,11 +385,14 @@ final class NewFiles {
         }
     }
 
-    private synchronized Map<ClusterId, List<FirstContents>> seal(List<InodeId> inodes) {
+    /** Defers nothing more for these files, and returns their contents by cluster. */
+    @CanIgnoreReturnValue
+    synchronized Map<ClusterId, List<FirstContents>> seal(List<InodeId> inodes) {
         Map<ClusterId, List<FirstContents>> sealed = new HashMap<>();
         for (InodeId inode : inodes) {
             NewFile file = files.get(inode.value());
             if (file != null && file.contents != null) {
+                fillingBytes -= file.awaitsPack() ? file.contents.bytes() : 0;
                 file.sealed = true;
                 sealed.computeIfAbsent(file.home, first -> new ArrayList<>()).add(file.contents);
             } else {
@@ -380,34 +402,16 @@ final class NewFiles {
         return sealed;
     }
 
-    /** The command is idempotent, so a thread does not wait for another one that sends the same inline data. */
-    private void send(ClusterId home, List<FirstContents> all, Duration timeout) {
-        byReplicas(home, all, contents -> !contents.needsPack())
-                .forEach((replicas, contents) -> sendInline(home, replicas, contents, timeout));
-        if (all.stream().anyMatch(FirstContents::needsPack)) {
-            ReentrantLock lock = uploading.computeIfAbsent(home, first -> new ReentrantLock(/* fair= */ true));
-            CallDeadline.after(timeout, options.nanoTime()).await("an earlier pack of new files", lock::tryLock);
-            try {
-                byReplicas(home, all, FirstContents::needsPack)
-                        .forEach((replicas, contents) -> sendPacked(home, replicas, contents, timeout));
-            } finally {
-                lock.unlock();
-            }
-        }
-    }
-
     /** A request has one storage class. */
-    private synchronized Map<Integer, List<FirstContents>> byReplicas(
+    synchronized Map<Integer, List<FirstContents>> byReplicas(
             ClusterId home, List<FirstContents> all, Predicate<FirstContents> wanted) {
         return pending(home, all).stream()
                 .filter(wanted)
-                .collect(Collectors.groupingBy(contents -> Objects.requireNonNull(
-                                files.get(contents.commit().inode().value()))
-                        .replicas));
+                .collect(Collectors.groupingBy(contents -> fileOf(contents).replicas));
     }
 
     /** Omits the files that another thread has stored, or has moved to another cluster. */
-    private synchronized List<FirstContents> pending(ClusterId home, List<FirstContents> all) {
+    synchronized List<FirstContents> pending(ClusterId home, List<FirstContents> all) {
         return all.stream()
                 .filter(contents -> {
                     NewFile file = files.get(contents.commit().inode().value());
@@ -417,7 +421,7 @@ final class NewFiles {
     }
 
     /** Returns the files for the next request. A file that exceeds the limit gets a request of its own. */
-    private static List<FirstContents> first(List<FirstContents> all, long bytesMax) {
+    static List<FirstContents> first(List<FirstContents> all, long bytesMax) {
         int count = 1;
         long size = all.get(0).bytes();
         while (count < Math.min(all.size(), REQUEST_FILES_MAX)
@@ -427,51 +431,14 @@ final class NewFiles {
         return all.subList(0, count);
     }
 
-    private void sendInline(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
-        for (List<FirstContents> rest = pending(home, all); !rest.isEmpty(); rest = pending(home, rest)) {
-            List<FirstContents> part = first(rest, REQUEST_BYTES);
-            observed(
-                    home,
-                    clusters.of(home)
-                            .withReplicas(replicas)
-                            .initialize(new ContentsCommand.Initialize(commits(part)), timeout));
-            stored(home, part);
-        }
-    }
-
-    /**
-     * The files are closed, so a failure could not be reported. They are stored inline then, which may use the reserve of the
-     * disks. Later files are stored by their own close.
-     */
-    private void sendPacked(ClusterId id, int replicas, List<FirstContents> all, Duration timeout) {
-        HomeCluster home = Objects.requireNonNull(homes).of(id, replicas);
-        for (List<FirstContents> rest = pending(id, all); !rest.isEmpty(); rest = pending(id, rest)) {
-            List<FirstContents> part = first(rest, PackUploader.capacity(home));
-            Optional<ContentsOutcome> outcome = packs.store(home, commits(part), timeout);
-            if (outcome.filter(ContentsOutcome::acceptsPacks).isEmpty()) {
-                packing.remove(id);
-            }
-            if (outcome.isPresent()) {
-                observed(id, outcome.get());
-                stored(id, part);
-            } else {
-                sendInline(id, replicas, rest, timeout);
-            }
-        }
-    }
-
-    private static List<ContentsCommand.Commit> commits(List<FirstContents> part) {
-        return part.stream().map(FirstContents::commit).toList();
-    }
-
-    private synchronized void stored(ClusterId home, List<FirstContents> part) {
+    synchronized void stored(ClusterId home, List<FirstContents> part) {
         for (FirstContents contents : part) {
             long inode = contents.commit().inode().value();
             NewFile file = files.get(inode);
             if (file != null && file.home.equals(home)) {
                 files.remove(inode);
                 file.record.release();
-                count(contents, -1);
+                removed(contents);
             }
         }
     }
@@ -482,6 +449,7 @@ final class NewFiles {
         files.clear();
         inlineBytes = 0;
         packedBytes = 0;
+        fillingBytes = 0;
         notifyAll();
     }
 }

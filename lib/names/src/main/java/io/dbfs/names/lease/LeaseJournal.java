@@ -216,6 +216,24 @@ public final class LeaseJournal {
         return Math.max(urgent, newestFile > applied + 1 ? newestFile - 1 : length());
     }
 
+    /**
+     * Returns the entry before the creation of a file, if a batch may end there: the file was created after
+     * {@code sinceNanos}, the batch is not empty, and no later entry is urgent. Otherwise returns the last entry.
+     */
+    public long beforeCreation(long file, long sinceNanos) {
+        long previous = applied;
+        for (Pending pending : entries) {
+            if (pending.newFile() == file
+                    && pending.addedNanos() - sinceNanos > 0
+                    && previous > applied
+                    && previous >= urgent) {
+                break;
+            }
+            previous++;
+        }
+        return previous;
+    }
+
     /** The next entries up to this one, as many as fit a batch. */
     public Batch batch(long upTo) {
         JournalBatch.Builder batch = JournalBatch.newBuilder().setJournal(id).setAfter(applied);
