@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,11 +44,13 @@ public final class PackUploader {
      * Commits files whose extents are all in memory, and that fit into a pack together. Files that the cluster already has
      * are skipped.
      *
+     * @param isWanted decides after the upload whether to commit
      * @param timeout applies to the upload, and again to the commit
-     * @return empty if the nodes or the cluster have not accepted a pack, so that nothing is committed
+     * @return empty if nothing is committed
      * @throws FsException if the commit has an unknown outcome
      */
-    public Optional<ContentsOutcome> store(HomeCluster home, List<Commit> files, Duration timeout) {
+    public Optional<ContentsOutcome> store(
+            HomeCluster home, List<Commit> files, BooleanSupplier isWanted, Duration timeout) {
         Optional<Pack> pack;
         ByteBuffer buffer = buffers.takeBeyondLimit(BYTES_MAX);
         try {
@@ -60,6 +63,10 @@ public final class PackUploader {
             pack = upload(home, buffer.flip(), timeout);
         } finally {
             buffers.release(buffer);
+        }
+        if (pack.isPresent() && !isWanted.getAsBoolean()) {
+            home.abandoned().add(pack.get().placement());
+            return Optional.empty();
         }
         return pack.flatMap(stored -> commit(home, stored, files, timeout));
     }

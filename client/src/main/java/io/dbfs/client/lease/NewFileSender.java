@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,29 +120,36 @@ final class NewFileSender {
 
     private void sendPacked(HomeCluster home, int replicas, List<FirstContents> all, Duration timeout) {
         while (!files.pending(home.id(), all).isEmpty()) {
-            List<FirstContents> pack = files.beginUpload(home.id(), all, PackUploader.capacity(home), timeout);
-            if (!pack.isEmpty() && !upload(home, pack, timeout)) {
-                // The files are closed, so a failure could not be reported. Inline data may use the disks' reserve.
-                sendInline(home.id(), replicas, all, timeout);
+            boolean packed = files.packing().admits(home.id());
+            List<FirstContents> part =
+                    files.beginUpload(home.id(), all, packed ? PackUploader.capacity(home) : REQUEST_BYTES, timeout);
+            if (part.isEmpty()) {
+                return;
+            }
+            try {
+                if (!packed || !upload(home, part, timeout)) {
+                    // The files are closed, so a failure cannot be reported. Inline data may use the disks' reserve.
+                    sendInline(home.id(), replicas, part, timeout);
+                }
+            } finally {
+                files.endUpload(home.id(), part);
             }
         }
     }
 
-    /** Returns false if the pack was refused. Later files are then stored by their own close. */
+    /** Returns false if the pack was not committed. Later files are then stored by their own close. */
     private boolean upload(HomeCluster home, List<FirstContents> pack, Duration timeout) {
-        try {
-            Optional<ContentsOutcome> outcome = packs.store(home, commits(pack), timeout);
-            if (outcome.filter(ContentsOutcome::acceptsPacks).isEmpty()) {
-                files.stopPacking(home.id());
-            }
-            if (outcome.isPresent()) {
-                files.observed(home.id(), outcome.get());
-                files.stored(home.id(), pack);
-            }
-            return outcome.isPresent();
-        } finally {
-            files.endUpload(home.id(), pack);
+        // A file that has moved during the upload may already have been deleted from this cluster.
+        BooleanSupplier isWanted = () -> files.pending(home.id(), pack).size() == pack.size();
+        Optional<ContentsOutcome> outcome = packs.store(home, commits(pack), isWanted, timeout);
+        if (outcome.filter(ContentsOutcome::acceptsPacks).isEmpty()) {
+            files.packing().failed(home.id());
         }
+        if (outcome.isPresent()) {
+            files.observed(home.id(), outcome.get());
+            files.stored(home.id(), pack);
+        }
+        return outcome.isPresent();
     }
 
     private static List<ContentsCommand.Commit> commits(List<FirstContents> part) {

@@ -68,8 +68,7 @@ final class NewFiles {
     /** The clusters whose last reply indicated that they accept deferred contents. */
     private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
 
-    /** The clusters that have stored a chunk since their last failure to store a pack. */
-    private final Set<ClusterId> packing = ConcurrentHashMap.newKeySet();
+    private final PackAdmission packing;
 
     /** The files are sorted by id, which is their order of creation. */
     private final NavigableMap<Long, NewFile> files = new TreeMap<>();
@@ -115,6 +114,7 @@ final class NewFiles {
         this.store = store;
 
         this.options = options;
+        packing = new PackAdmission(options.nanoTime());
     }
 
     synchronized void created(long file, ClusterId home) {
@@ -146,9 +146,11 @@ final class NewFiles {
         if (contents.needsPack()) {
             packedBytes += contents.bytes();
             fillingBytes += contents.bytes();
-            notifyAll();
         } else {
             inlineBytes += contents.bytes();
+        }
+        if (packedBytes > 0) {
+            notifyAll();
         }
     }
 
@@ -210,7 +212,7 @@ final class NewFiles {
     }
 
     synchronized boolean canDeferToPack(InodeId inode) {
-        return canDefer(inode) && packing.contains(Objects.requireNonNull(files.get(inode.value())).home);
+        return canDefer(inode) && packing.admits(Objects.requireNonNull(files.get(inode.value())).home);
     }
 
     /** As {@link #defer}, for first contents that need a pack. Waits while too many bytes are deferred. */
@@ -332,7 +334,7 @@ final class NewFiles {
         if (outcome.acceptsPacks()
                 && command instanceof ContentsCommand.Commit commit
                 && !commit.data().newChunks().isEmpty()) {
-            packing.add(cluster);
+            packing.chunkStored(cluster);
         }
         return observed(cluster, outcome);
     }
@@ -345,8 +347,8 @@ final class NewFiles {
         accepting.remove(cluster);
     }
 
-    void stopPacking(ClusterId cluster) {
-        packing.remove(cluster);
+    PackAdmission packing() {
+        return packing;
     }
 
     /** Returns all files up to an id. */
@@ -369,6 +371,7 @@ final class NewFiles {
         }
         file.home = to;
         file.uploading = false;
+        notifyAll();
         moved.put(inode.value(), to);
         if (moved.size() > MOVED_MAX) {
             moved.pollFirstEntry();
