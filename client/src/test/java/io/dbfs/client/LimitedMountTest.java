@@ -9,7 +9,6 @@ import com.google.protobuf.ByteString;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.ContentsClient;
-import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.MountIdentity;
 import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
@@ -176,10 +175,7 @@ final class LimitedMountTest {
                         RetryPolicy.of(Duration.ofSeconds(60)))) {
             ContentsClient cluster = guest.cluster(new ClusterId(1));
             TestMount.assertErrno(Errno.EACCES, () -> cluster.open(outside, 1));
-            assertEquals(
-                    List.of(ContentsAttributes.none(outside)),
-                    cluster.stat(List.of(outside)),
-                    "as if it did not exist");
+            assertEquals(List.of(), cluster.stat(List.of(outside)), "nothing that could be cached");
             unlimited.rename("outside", "moved");
             unlimited.fileSystem.rename(
                     Caller.ROOT,

@@ -58,7 +58,7 @@ public interface ContentsClient {
     /** The extents that overlap [offset, offset + length), at most {@code extentsMax}; 0 for the server's limit. */
     FileExtents extents(InodeId inode, long offset, long length, int extentsMax);
 
-    /** Attributes of at most 1000 files. */
+    /** Attributes of at most 1000 files, in order. Omits those that are outside the export of this mount. */
     List<ContentsAttributes> stat(List<InodeId> inodes);
 
     /**

@@ -19,9 +19,7 @@ import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -151,7 +149,7 @@ final class GrpcContentsClient implements ContentsClient {
                         : new FileSummaries(stat(inodes, rights), List.of()));
     }
 
-    /** A file that was deleted concurrently no longer belongs to any export or to the cluster. */
+    /** A file without a capability was deleted, or was moved out of the export and may return with its contents. */
     private List<ContentsAttributes> stat(List<InodeId> inodes, List<SignedCapability> rights) {
         if (rights.stream().noneMatch(SignedCapability::isEmpty)) {
             return cluster.call(ContentsCalls.stat(inodes, subscriber.getAsLong(), rights));
@@ -162,14 +160,11 @@ final class GrpcContentsClient implements ContentsClient {
                 present.add(inodes.get(i));
             }
         }
-        Map<InodeId, ContentsAttributes> found = new HashMap<>();
-        if (!present.isEmpty()) {
-            stat(present, rights.stream().filter(right -> !right.isEmpty()).toList())
-                    .forEach(file -> found.put(file.inode(), file));
-        }
-        return inodes.stream()
-                .map(inode -> found.getOrDefault(inode, ContentsAttributes.none(inode)))
-                .toList();
+        return present.isEmpty()
+                ? List.of()
+                : stat(
+                        present,
+                        rights.stream().filter(right -> !right.isEmpty()).toList());
     }
 
     @Override

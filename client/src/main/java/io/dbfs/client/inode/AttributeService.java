@@ -40,6 +40,7 @@ public final class AttributeService {
     private final ContentMaps maps = new ContentMaps();
     private final ReleasedOrphans released = new ReleasedOrphans();
     private final AtimeTracker atimes;
+    private final PostponedStats postponed;
 
     public AttributeService(
             NamesClient names,
@@ -53,6 +54,7 @@ public final class AttributeService {
         this.names = names;
         this.clusters = clusters;
         this.cache = cache;
+        this.postponed = new PostponedStats(cache::nowNanos);
         this.open = open;
         this.eofPages = eofPages;
         this.linkRemovals = linkRemovals;
@@ -315,7 +317,10 @@ public final class AttributeService {
         }
         ContentsAttributes cached = cache.contents(inode);
         if (cached == null) {
-            cached = ask(identity.home(), List.of(inode)).get(0);
+            cached = ask(identity.home(), withPostponed(identity)).stream()
+                    .filter(answer -> answer.inode().equals(inode))
+                    .findFirst()
+                    .orElseGet(() -> ContentsAttributes.none(inode));
         }
         OpenFile file = open.get(inode);
         if (file == null) {
@@ -323,6 +328,27 @@ public final class AttributeService {
         }
         file.observe(cached);
         return file.contents();
+    }
+
+    /** See {@link PostponedStats#tryAdd}. */
+    public boolean tryPostpone(InodeId directory, List<Identity> entries) {
+        return postponed.tryAdd(directory, entries);
+    }
+
+    /** Returns a file, followed by the others whose attributes are fetched in the same request. */
+    private List<InodeId> withPostponed(Identity file) {
+        List<InodeId> files = new ArrayList<>(List.of(file.inode()));
+        for (InodeId other : postponed.take(file)) {
+            // A file that may have moved, or whose capability needs an unreachable supernode, could fail the request.
+            Identity known = cache.identity(other);
+            if (known != null
+                    && known.home().equals(file.home())
+                    && !other.equals(file.inode())
+                    && cachedContents(other) == null) {
+                files.add(other);
+            }
+        }
+        return files;
     }
 
     /** Attributes with uncommitted writes of this mount; null when there are none. */

@@ -219,4 +219,8 @@ public final class InodeCache implements ContentsCache {
     public void forget(InodeId inode) {
         inodes.remove(inode);
     }
+
+    long nowNanos() {
+        return validity.nowNanos();
+    }
 }

@@ -261,8 +261,8 @@ public final class Directories {
     }
 
     private DirectoryPage loadAhead(Caller caller, InodeId directory, long after) {
-        DirectoryPage cached = caches.listing(directory, after);
-        return cached != null ? cached : fetchPage(caller, directory, after).listing();
+        Page cached = cachedPage(directory, after);
+        return (cached != null ? cached : fetchPage(caller, directory, after)).listing();
     }
 
     /** A page from the cache; null if it is not cached, or an entry was deleted in the meantime. */
@@ -279,14 +279,19 @@ public final class Directories {
             }
             inodes.add(inode);
         }
-        return new Page(after, listing, stats.of(inodes));
+        return page(directory, after, listing, inodes);
     }
 
     private Page fetchPage(Caller caller, InodeId directory, long after) {
         long stamp = caches.stamp();
         DirectoryPage listing = names.readDirectory(caller, directory, after, PAGE_ENTRIES);
         List<Identity> inodes = caches.listed(directory, after, listing, stamp);
-        return new Page(after, listing.withoutIdentities(), stats.of(inodes));
+        return page(directory, after, listing.withoutIdentities(), inodes);
+    }
+
+    private Page page(InodeId directory, long after, DirectoryPage listing, List<Identity> inodes) {
+        boolean postponed = after == 0 && listing.end() && ahead.isTraversing() && stats.tryPostpone(directory, inodes);
+        return new Page(after, listing, postponed ? List.of() : stats.of(inodes));
     }
 
     /** Counts handles of open directories and tracks which of these were removed. Thread-safe. */

@@ -102,6 +102,10 @@ final class ListAhead {
         }
     }
 
+    synchronized boolean isTraversing() {
+        return descents >= DESCENTS_MIN && nanoTime.getAsLong() - listedNanos <= PAUSE_NANOS;
+    }
+
     /** Called when a program has reached the middle of a page that is not the last one. */
     synchronized void continues(Caller caller, InodeId directory, DirectoryPage page) {
         Key next =
