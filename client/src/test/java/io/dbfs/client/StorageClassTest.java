@@ -115,6 +115,7 @@ final class StorageClassTest {
                 .getExtents(GetExtentsRequest.newBuilder()
                         .setInode(file.value())
                         .setLength(Long.MAX_VALUE)
+                        .setLocatePacks(true)
                         .build())
                 .getChunks(0)
                 .getReplicasCount();
