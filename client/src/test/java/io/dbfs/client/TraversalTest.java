@@ -53,7 +53,7 @@ final class TraversalTest {
     }
 
     private long stats(Runnable work) {
-        return reader.calls(work::run).getOrDefault("Contents/Stat", 0L);
+        return reader.calls(work).getOrDefault("Contents/Stat", 0L);
     }
 
     @Test
