@@ -35,6 +35,7 @@ public final class AuthorityFiles {
     private static final String ISSUED = "issued.crt";
 
     private final Path directory;
+    private volatile boolean imported;
 
     public AuthorityFiles(Path directory) {
         this.directory = directory;
@@ -115,12 +116,14 @@ public final class AuthorityFiles {
                 Credentials.allowsPlain(directory)));
     }
 
+    /** As {@link #isPending}, but remains true after this object has deleted the files. Thread-safe. */
     boolean hasFounded() {
-        return Files.exists(directory.resolve(AUTHORITY_KEY));
+        return isPending() || imported;
     }
 
     /** Deletes the pending CA once it is in the replicated state. */
     void deleteFounded() throws IOException {
+        imported = true;
         Files.deleteIfExists(directory.resolve(AUTHORITY_KEY));
         Files.deleteIfExists(directory.resolve(ISSUED));
         DurableFiles.sync(directory);

@@ -32,7 +32,7 @@ public final class AuthorityKeys {
         return requireGroupKey().bytes();
     }
 
-    /** Whether this process has the files of an authority that it has yet to add to the state. */
+    /** Whether this process has a pending CA, or has imported one. The caller may have read the state before the import. */
     boolean hasNewAuthority() {
         return files.filter(AuthorityFiles::hasFounded).isPresent();
     }

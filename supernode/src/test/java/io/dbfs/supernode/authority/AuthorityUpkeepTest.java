@@ -24,6 +24,7 @@ import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import io.dbfs.supernode.group.SupernodeState;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +104,22 @@ class AuthorityUpkeepTest {
                         FIRST,
                         ByteString.copyFrom(Certificates.newKeys().getPublic().getEncoded()))
                 .join();
+    }
+
+    @Test
+    void aCallThatReadTheStateJustBeforeTheImportIsToldToRetry() throws IOException {
+        found();
+        process.upkeep().tick();
+        Await.until("the files are deleted", () -> !new AuthorityFiles(directory).isPending());
+
+        try (LocalGroup earlier = new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> now)) {
+            SupernodeState before = new SupernodeState(earlier, raftAddress -> "", Caller.ROOT);
+            FsException refusal = assertThrows(
+                    FsException.class,
+                    () -> before.readHere(names -> process.authority().require(names.security())));
+
+            assertEquals(Errno.EAGAIN, refusal.errno());
+        }
     }
 
     @Test
