@@ -59,7 +59,8 @@ final class SupernodeGrowthIT {
                         votes -> !votes.containsKey(a)
                                 && Set.copyOf(votes.values()).size() == 2);
                 try (SupernodeClient removed = new SupernodeClient(List.of(a))) {
-                    GetStatusReply told = removed.awaitStatus(status -> status.getSupernodesCount() == 2);
+                    GetStatusReply told = removed.awaitStatus(status -> status.getSupernodesCount() == 2
+                            && !status.getRefusal().getLeader().isEmpty());
                     assertEquals(client.leader(), told.getRefusal().getLeader());
                 }
                 first.close();
