@@ -59,8 +59,10 @@ final class DamagedDisksIT {
         Path mounted = deployment.mount();
         Path directory = Files.createDirectory(mounted.resolve("directory"));
         Files.write(directory.resolve("whole"), bytes);
+        Shell.run(directory, "sync .");
         List<Path> whole = chunkFiles();
         Files.write(directory.resolve("gone"), bytes);
+        Shell.run(directory, "sync .");
         List<Path> gone = new ArrayList<>(chunkFiles());
         gone.removeAll(whole);
         assertEquals(2, whole.size());

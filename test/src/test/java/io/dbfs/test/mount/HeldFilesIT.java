@@ -205,6 +205,8 @@ final class HeldFilesIT {
             holder.ask("open b orphan");
             other.ask("open c locked");
             assertEquals("ok", holder.ask("lock a 0 10"));
+            // This recalls the delegation. Otherwise even a non-blocking request would wait for the lease.
+            assertEquals("EAGAIN", other.ask("lock c 0 1"));
             Shell.run(here, "rm orphan");
             doomed.process().kill();
             assertEquals("EAGAIN", other.ask("lock c 0 1"));
