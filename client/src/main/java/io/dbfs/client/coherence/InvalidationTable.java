@@ -63,7 +63,9 @@ public final class InvalidationTable {
 
     /** Key of a name, or of its absence. */
     public static int entryKey(InodeId parent, Name name) {
-        return slot((parent.value() * SPREAD + name.hashCode()) * SPREAD);
+        // With a linear hash, most names collide in some trees of similar directories.
+        long directory = parent.value() * SPREAD;
+        return slot(((directory ^ (directory >>> Integer.SIZE)) + name.hashCode()) * SPREAD);
     }
 
     private static int slot(long hash) {
