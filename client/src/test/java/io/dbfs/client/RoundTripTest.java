@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -239,5 +240,19 @@ final class RoundTripTest {
         });
         assertEquals(1, calls.get("Names/ReadDirectory"), calls::toString);
         assertEquals(1, calls.get("Contents/Stat"), calls::toString);
+    }
+
+    @Test
+    void lookupsInASmallDirectoryAreBatchedInEachPass() {
+        TestMount writer = mount.in("images");
+        IntStream.range(0, 30).forEach(i -> writer.put("f" + i, new byte[i]));
+        TestMount reader = system.patientMount().in("images");
+
+        for (int pass = 0; pass < 3; pass++) {
+            reader.fileSystem.evictCaches();
+            Map<String, Long> calls = reader.calls(() -> IntStream.range(0, 30)
+                    .forEach(i -> assertEquals(i, reader.stat("f" + i).sizeBytes())));
+            assertEquals(3, calls.get("Names/Lookup"), calls::toString);
+        }
     }
 }

@@ -25,7 +25,7 @@ final class LookupAhead {
     private static final int FIRST_MISSES = 3;
 
     private static final int PAGE_ENTRIES = 1_000;
-    /** The next page is postponed unless this many entries of the previous one were looked up. */
+    /** The next page is postponed unless this many entries of the previous one, or half of them, were looked up. */
     private static final int USED_MIN = 100;
 
     private static final int BACKOFF_FACTOR = 16;
@@ -70,13 +70,12 @@ final class LookupAhead {
         }
     }
 
-    /** Caches the page after this cookie. Returns the cookie of its last entry; 0 if it was the last page. */
-    private long list(Caller caller, InodeId directory, long after) {
+    /** Caches the page after this cookie. */
+    private DirectoryPage list(Caller caller, InodeId directory, long after) {
         long stamp = caches.stamp();
         DirectoryPage page = names.readDirectory(caller, directory, after, PAGE_ENTRIES);
         stats.of(caches.listed(directory, after, page, stamp));
-        List<DirectoryEntry> entries = page.entries();
-        return page.end() ? 0 : entries.get(entries.size() - 1).cookie();
+        return page;
     }
 
     /** The lookups in one directory. */
@@ -84,6 +83,7 @@ final class LookupAhead {
         private int misses;
         private int missesWanted = FIRST_MISSES;
         private int hits = USED_MIN;
+        private int hitsWanted = USED_MIN;
         /** The last entry that was listed. */
         private long after;
 
@@ -94,7 +94,7 @@ final class LookupAhead {
             if (listing || ++misses < missesWanted) {
                 return -1;
             }
-            if (hits < USED_MIN) {
+            if (hits < hitsWanted) {
                 putOff();
                 return -1;
             }
@@ -106,8 +106,10 @@ final class LookupAhead {
             hits++;
         }
 
-        synchronized void listed(long last) {
-            after = last;
+        synchronized void listed(DirectoryPage page) {
+            List<DirectoryEntry> entries = page.entries();
+            after = page.end() ? 0 : entries.get(entries.size() - 1).cookie();
+            hitsWanted = Math.max(FIRST_MISSES, Math.min(USED_MIN, entries.size() / 2));
             listing = false;
             misses = 0;
             hits = 0;
