@@ -10,6 +10,8 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.metrics.CacheCounts;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +48,23 @@ public final class BlockCache {
     }
 
     /** Reads {@code length} bytes of a chunk, starting at its {@code from}, into {@code target}. */
-    void read(HomeCluster home, ExtentSource.Stored chunk, int length, ByteBuffer target) {
+    void read(ClusterId cluster, ChunkTransport transport, ExtentSource.Stored chunk, int length, ByteBuffer target) {
         int position = chunk.from();
         int end = position + length;
+        // All blocks are requested before the first wait, so that an unaligned read takes only one round trip.
+        int first = position / BLOCK_BYTES;
+        List<@Nullable Block> requested = new ArrayList<>();
+        for (int index = first; index * BLOCK_BYTES < end; index++) {
+            counts.lookup();
+            requested.add(request(cluster, transport, chunk, index));
+        }
         while (position < end) {
             int index = position / BLOCK_BYTES;
             int start = index * BLOCK_BYTES;
             int count = Math.min(end, start + BLOCK_BYTES) - position;
             ByteBuffer part = target.slice(target.position() + position - chunk.from(), count);
-            readBlock(home, new Key(home.id(), chunk.chunk().chunk(), index), chunk, position - start, part);
+            readBlock(
+                    transport, key(cluster, chunk, index), requested.get(index - first), chunk, position - start, part);
             position += count;
         }
     }
@@ -85,12 +95,33 @@ public final class BlockCache {
         blocks.invalidateAll();
     }
 
-    private void readBlock(HomeCluster home, Key key, ExtentSource.Stored chunk, int from, ByteBuffer target) {
-        counts.lookup();
-        Block block = blocks.get(key, missing -> load(home.transport(), chunk, missing.index()));
+    /** A failed load is replaced. It remains in the cache if its read has already failed at an earlier block. */
+    private @Nullable Block request(ClusterId cluster, ChunkTransport transport, ExtentSource.Stored chunk, int index) {
+        Key key = key(cluster, chunk, index);
+        Block cached = blocks.getIfPresent(key);
+        if (cached != null) {
+            if (!cached.loaded().isCompletedExceptionally()) {
+                return cached;
+            }
+            blocks.asMap().remove(key, cached);
+        }
+        return blocks.get(key, missing -> load(transport, chunk, index));
+    }
+
+    private static Key key(ClusterId cluster, ExtentSource.Stored chunk, int index) {
+        return new Key(cluster, chunk.chunk().chunk(), index);
+    }
+
+    private void readBlock(
+            ChunkTransport transport,
+            Key key,
+            @Nullable Block block,
+            ExtentSource.Stored chunk,
+            int from,
+            ByteBuffer target) {
         if (block == null || !block.buffer().retain()) {
             // No free buffer, or just evicted: read without the cache.
-            Fetch.await(home.transport().read(chunk.chunk(), key.index() * BLOCK_BYTES + from, target));
+            Fetch.await(transport.read(chunk.chunk(), key.index() * BLOCK_BYTES + from, target));
             return;
         }
         try {

@@ -184,7 +184,7 @@ public final class FileReader {
                 sources.files().add(part.length());
             } else {
                 sources.blocks().add(part.length());
-                blocks.read(home, part.source(), part.length(), slice);
+                blocks.read(home.id(), home.transport(), part.source(), part.length(), slice);
             }
         }
         // Wait for all, even if one has failed, because they write into the caller's buffer.
