@@ -44,8 +44,10 @@ public final class LruCache<K, V> {
         segment(key).update(key, change);
     }
 
-    void remove(K key) {
-        segment(key).remove(key);
+    /** Returns the value that was cached. */
+    @Nullable
+    V remove(K key) {
+        return segment(key).remove(key);
     }
 
     private Segment segment(K key) {
@@ -74,8 +76,10 @@ public final class LruCache<K, V> {
             }
         }
 
-        synchronized void remove(K key) {
-            weight -= weigh(key, values.remove(key));
+        synchronized @Nullable V remove(K key) {
+            V old = values.remove(key);
+            weight -= weigh(key, old);
+            return old;
         }
 
         private void put(K key, V value) {

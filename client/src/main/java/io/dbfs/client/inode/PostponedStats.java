@@ -1,7 +1,5 @@
 package io.dbfs.client.inode;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.model.Identity;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
@@ -28,11 +26,8 @@ final class PostponedStats {
     /** The memory of a cache entry, as a number of files. */
     private static final int GROUP_WEIGHT = 4;
 
-    private final Cache<Group, List<InodeId>> groups = Caffeine.newBuilder()
-            .maximumWeight(FILES_MAX)
-            .weigher((Group group, List<InodeId> files) -> GROUP_WEIGHT + files.size())
-            .executor(Runnable::run)
-            .build();
+    private final LruCache<Group, List<InodeId>> groups =
+            new LruCache<>(FILES_MAX, (group, files) -> GROUP_WEIGHT + files.size());
     private final LongSupplier nanoTime;
     private volatile long suspendedUntilNanos;
 
@@ -59,13 +54,13 @@ final class PostponedStats {
                 byHome.computeIfAbsent(entry.home(), home -> new ArrayList<>()).add(entry.inode());
             }
         }
-        byHome.forEach((home, files) -> groups.put(new Group(directory, home), files));
+        byHome.forEach((home, files) -> groups.merge(new Group(directory, home), files, (old, current) -> current));
         return true;
     }
 
     /** Called when the attributes of a file must be fetched. Returns the files that were postponed with it, once. */
     List<InodeId> take(Identity file) {
-        List<InodeId> files = groups.asMap().remove(new Group(file.parent(), file.home()));
+        List<InodeId> files = groups.remove(new Group(file.parent(), file.home()));
         if (files == null) {
             return List.of();
         }
