@@ -169,26 +169,36 @@ public final class FileReader {
 
     private void fetch(ReadPlan plan, ByteBuffer target, ReadAhead readAhead) {
         List<CompletableFuture<Void>> fetches = new ArrayList<>(plan.parts().size());
-        for (ReadPlan.Part part : plan.parts()) {
-            ByteBuffer slice = target.slice(target.position() + part.at(), part.length());
-            if (readAhead.read(part, slice)) {
-                sources.readAhead().add(part.length());
-                continue;
+        try {
+            for (ReadPlan.Part part : plan.parts()) {
+                ByteBuffer slice = target.slice(target.position() + part.at(), part.length());
+                if (!tryRead(part, slice, readAhead)) {
+                    fetches.add(home.transport()
+                            .read(part.source().chunk(), part.source().from(), slice));
+                    sources.nodes().add(part.length());
+                }
             }
-            if (part.length() > CACHED_PART_BYTES_MAX) {
-                fetches.add(home.transport()
-                        .read(part.source().chunk(), part.source().from(), slice));
-                sources.nodes().add(part.length());
-            } else if (home.transport()
-                    .readLocal(part.source().chunk(), part.source().from(), slice)) {
-                sources.files().add(part.length());
-            } else {
-                sources.blocks().add(part.length());
-                blocks.read(home.id(), home.transport(), part.source(), part.length(), slice);
-            }
+        } finally {
+            // Wait for all, even if a part has failed, because they write into the caller's buffer.
+            Fetch.awaitAll(fetches);
         }
-        // Wait for all, even if one has failed, because they write into the caller's buffer.
-        Fetch.awaitAll(fetches);
+    }
+
+    /** Reads a part that is prefetched or short. Returns false if it must be requested from a node. */
+    private boolean tryRead(ReadPlan.Part part, ByteBuffer target, ReadAhead readAhead) {
+        if (readAhead.read(part, target)) {
+            sources.readAhead().add(part.length());
+        } else if (part.length() > CACHED_PART_BYTES_MAX) {
+            return false;
+        } else if (home.transport()
+                .readLocal(part.source().chunk(), part.source().from(), target)) {
+            sources.files().add(part.length());
+
+        } else {
+            sources.blocks().add(part.length());
+            blocks.read(home.id(), home.transport(), part.source(), part.length(), target);
+        }
+        return true;
     }
 
     /** Refetches the file's extents after a node reported that it does not have a chunk any more. */
