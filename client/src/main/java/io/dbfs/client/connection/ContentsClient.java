@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,12 @@ public interface ContentsClient {
     /** Returns whether none of the chunk's nodes belongs to the cluster any more, after their removal or a mirror failover. */
     boolean hasLostNodesOf(ChunkPlacement chunk);
 
-    /** Applies a command that may be repeated; ETIMEDOUT after this time, or the operation timeout if that is shorter. */
-    ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout);
+    /**
+     * Applies a command that may be repeated; ETIMEDOUT after this time, or the operation timeout if that is shorter.
+     *
+     * @return empty if {@code isWanted} was false before an attempt; an earlier attempt may have been applied
+     */
+    Optional<ContentsOutcome> initialize(ContentsCommand.Initialize files, BooleanSupplier isWanted, Duration timeout);
 
     /** Whether a first commit of inline bytes to this file would need no request now. */
     default boolean canDefer(InodeId inode) {

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -115,9 +117,10 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     @Override
-    public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
+    public Optional<ContentsOutcome> initialize(
+            ContentsCommand.Initialize files, BooleanSupplier isWanted, Duration timeout) {
         return stamps.with(id -> cluster.call(
-                ContentsCalls.execute(files, replicas, null, List.of()).with(id), timeout));
+                ContentsCalls.execute(files, replicas, null, List.of()).with(id).onlyWhile(isWanted), timeout));
     }
 
     @Override

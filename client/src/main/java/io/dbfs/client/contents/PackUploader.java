@@ -44,9 +44,9 @@ public final class PackUploader {
      * Commits files whose extents are all in memory, and that fit into a pack together. Files that the cluster already has
      * are skipped.
      *
-     * @param isWanted decides after the upload whether to commit
+     * @param isWanted is checked before each attempt to commit
      * @param timeout applies to the upload, and again to the commit
-     * @return empty if nothing is committed
+     * @return empty if the pack has failed or is no longer wanted
      * @throws FsException if the commit has an unknown outcome
      */
     public Optional<ContentsOutcome> store(
@@ -64,11 +64,8 @@ public final class PackUploader {
         } finally {
             buffers.release(buffer);
         }
-        if (pack.isPresent() && !isWanted.getAsBoolean()) {
-            home.abandoned().add(pack.get().placement());
-            return Optional.empty();
-        }
-        return pack.flatMap(stored -> commit(home, stored, files, timeout));
+
+        return pack.flatMap(stored -> commit(home, stored, files, isWanted, timeout));
     }
 
     private record Pack(ChunkPlacement placement, StoredChunk chunk) {}
@@ -114,21 +111,28 @@ public final class PackUploader {
         }
     }
 
-    private static Optional<ContentsOutcome> commit(HomeCluster home, Pack pack, List<Commit> files, Duration timeout) {
+    private static Optional<ContentsOutcome> commit(
+            HomeCluster home, Pack pack, List<Commit> files, BooleanSupplier isWanted, Duration timeout) {
+        Optional<ContentsOutcome> outcome = Optional.empty();
         try {
-            return Optional.of(home.contents()
+            outcome = home.contents()
                     .initialize(
-                            new ContentsCommand.Initialize(slices(pack, files), Optional.of(pack.chunk())), timeout));
+                            new ContentsCommand.Initialize(slices(pack, files), Optional.of(pack.chunk())),
+                            isWanted,
+                            timeout);
         } catch (FsException e) {
-            // This does not affect a pack that was committed after all.
-            home.abandoned().add(pack.placement());
             if (e.isUnanswered()) {
                 throw e;
             }
             LOG.warn("the cluster has refused a pack of new files: {}", e.getMessage());
             home.placements().expire();
-            return Optional.empty();
+        } finally {
+            if (outcome.isEmpty()) {
+                // This does not affect a pack that was committed after all.
+                home.abandoned().add(pack.placement());
+            }
         }
+        return outcome;
     }
 
     private static List<Commit> slices(Pack pack, List<Commit> files) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +65,9 @@ record LeasedContentsClient(
     }
 
     @Override
-    public ContentsOutcome initialize(ContentsCommand.Initialize first, Duration timeout) {
-        return cluster.initialize(first, timeout);
+    public Optional<ContentsOutcome> initialize(
+            ContentsCommand.Initialize first, BooleanSupplier isWanted, Duration timeout) {
+        return cluster.initialize(first, isWanted, timeout);
     }
 
     @Override

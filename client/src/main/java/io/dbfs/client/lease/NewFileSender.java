@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +53,9 @@ final class NewFileSender {
             if (!files.isAccepting(cluster)) {
                 files.observed(
                         cluster,
-                        clusters.of(cluster).initialize(new ContentsCommand.Initialize(List.of()), PROBE_TIMEOUT));
+                        clusters.of(cluster)
+                                .initialize(new ContentsCommand.Initialize(List.of()), () -> true, PROBE_TIMEOUT)
+                                .orElseThrow());
             }
             return true;
         } catch (FsException e) {
@@ -109,12 +110,10 @@ final class NewFileSender {
     private void sendInline(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
         for (List<FirstContents> rest = files.pending(home, all); !rest.isEmpty(); rest = files.pending(home, rest)) {
             List<FirstContents> part = NewFiles.first(rest, REQUEST_BYTES);
-            files.observed(
-                    home,
-                    clusters.of(home)
-                            .withReplicas(replicas)
-                            .initialize(new ContentsCommand.Initialize(commits(part)), timeout));
-            files.stored(home, part);
+            clusters.of(home)
+                    .withReplicas(replicas)
+                    .initialize(new ContentsCommand.Initialize(commits(part)), () -> arePending(home, part), timeout)
+                    .ifPresent(outcome -> stored(home, part, outcome));
         }
     }
 
@@ -139,17 +138,24 @@ final class NewFileSender {
 
     /** Returns false if the pack was not committed. Later files are then stored by their own close. */
     private boolean upload(HomeCluster home, List<FirstContents> pack, Duration timeout) {
-        // A file that has moved during the upload may already have been deleted from this cluster.
-        BooleanSupplier isWanted = () -> files.pending(home.id(), pack).size() == pack.size();
-        Optional<ContentsOutcome> outcome = packs.store(home, commits(pack), isWanted, timeout);
+
+        Optional<ContentsOutcome> outcome =
+                packs.store(home, commits(pack), () -> arePending(home.id(), pack), timeout);
         if (outcome.filter(ContentsOutcome::acceptsPacks).isEmpty()) {
             files.packing().failed(home.id());
         }
-        if (outcome.isPresent()) {
-            files.observed(home.id(), outcome.get());
-            files.stored(home.id(), pack);
-        }
+        outcome.ifPresent(reply -> stored(home.id(), pack, reply));
         return outcome.isPresent();
+    }
+
+    /** A file that has moved, or that another thread has stored, may be deleted by now. A commit would create it again. */
+    private boolean arePending(ClusterId home, List<FirstContents> part) {
+        return files.pending(home, part).size() == part.size();
+    }
+
+    private void stored(ClusterId home, List<FirstContents> part, ContentsOutcome outcome) {
+        files.observed(home, outcome);
+        files.stored(home, part);
     }
 
     private static List<ContentsCommand.Commit> commits(List<FirstContents> part) {

@@ -27,7 +27,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +229,8 @@ final class PlacementPoolTest {
         }
 
         @Override
-        public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
+        public Optional<ContentsOutcome> initialize(
+                ContentsCommand.Initialize files, BooleanSupplier isWanted, Duration timeout) {
             throw new UnsupportedOperationException();
         }
 

@@ -12,10 +12,12 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -62,6 +64,14 @@ public final class RemoteCall<R> {
                 throw new FsException(Errno.EIO, method + " returned an invalid reply: " + e.getMessage(), e);
             }
         });
+    }
+
+    /** The same request, which ends with an empty result if it is no longer wanted before an attempt. */
+    public RemoteCall<Optional<R>> onlyWhile(BooleanSupplier isWanted) {
+        return new RemoteCall<>(
+                method,
+                (channel, timeoutNanos) ->
+                        isWanted.getAsBoolean() ? Optional.of(exchange.send(channel, timeoutNanos)) : Optional.empty());
     }
 
     /** The full method name, for messages. */

@@ -22,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,6 +56,18 @@ final class GroupCallsTest {
         call();
         assertEquals(List.of(PROBE), first.asked);
         assertEquals(List.of(CALL), second.asked);
+    }
+
+    @Test
+    void aRequestThatIsNoLongerWantedIsNotRetried() {
+        first.stopped = true;
+        RemoteCall<GetRoutesReply> request =
+                RemoteCall.of(RegistryGrpc.getGetRoutesMethod(), GetRoutesRequest.getDefaultInstance());
+
+        assertEquals(Optional.empty(), calls.call(request.onlyWhile(first.asked::isEmpty)));
+
+        assertEquals(CALL, first.asked.get(0));
+        assertEquals(List.of(), second.asked);
     }
 
     @Test
