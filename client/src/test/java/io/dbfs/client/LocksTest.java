@@ -85,6 +85,40 @@ class LocksTest {
     }
 
     @Test
+    void aNewFileThatWasLockedShowsLaterWritesOfAnotherMount() {
+        Fd created = one.create("new");
+        take(one, created, lock(true, 0, 0));
+
+        two.put("new", new byte[3]);
+
+        assertEquals(3, one.stat(created).sizeBytes());
+    }
+
+    @Test
+    void theAttributesThatComeWithALockAreInvalidated() {
+        // A subscription ends with its first invalidation.
+        two.truncate(second, 1);
+        take(one, first, lock(true, 0, 0));
+
+        two.truncate(second, 2);
+
+        assertEquals(2, one.stat(first).sizeBytes());
+    }
+
+    @Test
+    void theAttributesThatComeAfterAWaitAreInvalidated() {
+        take(two, second, lock(true, 0, 0));
+        two.truncate(second, 1);
+        CompletableFuture<Void> waiting = wait(one, first, lock(true, 0, 0));
+        two.fileSystem.unlock(owner(second, 1), lock(true, 0, 0));
+        waiting.join();
+
+        two.truncate(second, 2);
+
+        assertEquals(2, one.stat(first).sizeBytes());
+    }
+
+    @Test
     void theConflictIsTold() {
         take(one, first, lock(true, 3, 9));
         assertEquals(

@@ -172,7 +172,7 @@ public final class ClusterLeader implements AutoCloseable {
         mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied, held);
         retained = new RetainedService(group, replies, nodes, packPorts);
         membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance, audits);
-        locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
+        locksService = new LocksService(group, replies, subscribers, settings.lockLease(), nanoClock);
         checksService = new ContentsChecksService(group, replies, nodes, work, settling, lostChunks);
         group.group().addListener(chunkIds::onLeadership);
         group.group().addListener(this::prepareTerm);

@@ -29,6 +29,7 @@ import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
 import io.dbfs.raft.Replies;
+import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,15 +50,22 @@ final class LocksService extends LocksGrpc.LocksImplBase {
 
     private final ContentsGroup group;
     private final Replies replies;
+    private final InvalidationSubscribers subscribers;
     private final LockLeases leases;
     private final LockPolls polls = new LockPolls();
     private final LockInquiries inquiries = new LockInquiries();
     private final LockSharing sharing;
     private final int leaseMillis;
 
-    LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
+    LocksService(
+            ContentsGroup group,
+            Replies replies,
+            InvalidationSubscribers subscribers,
+            Duration lease,
+            LongSupplier nanoClock) {
         this.group = group;
         this.replies = replies;
+        this.subscribers = subscribers;
         this.sharing = new LockSharing(nanoClock);
         this.leases = new LockLeases(lease, new RunningClock(nanoClock));
         this.leaseMillis = Math.toIntExact(lease.toMillis());
@@ -144,6 +152,11 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         }
         if (request.hasReturnDelegation() && group.leads() && group.group().featureLevel() < FeatureLevel.RELEASE_0_4) {
             throw new FsException(Errno.ESTALE, "this cluster has no delegations until its upgrade is finalized");
+        }
+        if (request.hasAcquire()) {
+            // The client caches the attributes that come with the lock, so it needs later invalidations.
+            subscribers.subscribe(
+                    request.getOp().getClient(), List.of(request.getAcquire().getInode()));
         }
         return group.lock(withBackoff(request)).thenCompose(outcome -> {
             polls.wake(outcome.getGrantsList());

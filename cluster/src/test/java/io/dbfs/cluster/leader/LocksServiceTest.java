@@ -24,6 +24,7 @@ import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
 import io.dbfs.proto.OpId;
 import io.dbfs.proto.ReleaseOwner;
+import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -56,8 +57,12 @@ final class LocksServiceTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final ContentsGroup group = new ContentsGroup(interrupted(), nanos::get);
-    private final LocksService service =
-            new LocksService(group, ((ApiLocator) Optional::empty).replies(), Duration.ofSeconds(30), nanos::get);
+    private final LocksService service = new LocksService(
+            group,
+            ((ApiLocator) Optional::empty).replies(),
+            new InvalidationSubscribers(nanos::get),
+            Duration.ofSeconds(30),
+            nanos::get);
 
     private long sequence;
 
