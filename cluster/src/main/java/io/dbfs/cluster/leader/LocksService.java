@@ -29,6 +29,7 @@ import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
 import io.dbfs.raft.Replies;
+import io.dbfs.rpc.request.ServedRequest;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -355,13 +356,15 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         // Register the poll before reading the state, so that no grant is missed in between.
         CompletableFuture<Void> woken = polls.await(request.getHolder(), millis);
         inquiries.setSupported(request.getHolder(), request.getSettles());
+        ServedRequest served = ServedRequest.current();
         return group.readForClient(view -> granted(view, request, /* renews= */ true))
                 .thenCompose(now -> {
                     if (now.getGrantedCount() > 0 || now.getSettleCount() > 0) {
                         return CompletableFuture.completedFuture(now);
                     }
-                    return woken.thenCompose(
-                            done -> group.readForClient(view -> granted(view, request, /* renews= */ false)));
+                    return ServedRequest.idleUntil(served, woken)
+                            .thenCompose(
+                                    done -> group.readForClient(view -> granted(view, request, /* renews= */ false)));
                 });
     }
 

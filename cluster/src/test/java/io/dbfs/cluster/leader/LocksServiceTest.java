@@ -14,6 +14,8 @@ import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.KeepLocksReply;
+import io.dbfs.proto.KeepLocksRequest;
 import io.dbfs.proto.ListLocksReply;
 import io.dbfs.proto.ListLocksRequest;
 import io.dbfs.proto.ListedLock;
@@ -24,7 +26,10 @@ import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
 import io.dbfs.proto.OpId;
 import io.dbfs.proto.ReleaseOwner;
+import io.dbfs.rpc.request.RequestsInFlight;
+import io.dbfs.rpc.request.ServedRequest;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
+import io.grpc.Attributes;
 import io.grpc.stub.StreamObserver;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -138,6 +143,24 @@ final class LocksServiceTest {
         LockReply refused = acquire(HOLDER, 2);
         assertEquals(LockResult.BUSY, refused.getResult());
         assertFalse(refused.getRetry());
+    }
+
+    @Test
+    void aLongPollIsNotASlowRequest() {
+        KeepLocksRequest poll = KeepLocksRequest.newBuilder()
+                .setHolder(HOLDER)
+                .setLease(acquire(HOLDER, 1).getLease())
+                .setHoldMillis(3_000)
+                .build();
+        RequestsInFlight requests = new RequestsInFlight(nanos::get);
+        ServedRequest request = requests.begin("KeepLocks", Attributes.EMPTY);
+        CompletableFuture<KeepLocksReply> reply = new CompletableFuture<>();
+        CompletableFuture<Void> unused = reply.thenRun(request::end);
+
+        ServedRequest.run(request, () -> service.keepLocks(poll, completing(reply)));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+
+        assertEquals(List.of(), requests.slow(caller -> "mount"));
     }
 
     @Test

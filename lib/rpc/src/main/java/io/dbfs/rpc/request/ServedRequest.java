@@ -5,6 +5,7 @@ import io.grpc.Attributes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -75,6 +76,15 @@ public final class ServedRequest {
     public void proceed() {
         busySinceNanos = all.nanoTime();
         awaitsClient = false;
+    }
+
+    /** Excludes the wait of a long poll from the server time of a request, if there is one. */
+    public static CompletableFuture<Void> idleUntil(@Nullable ServedRequest request, CompletableFuture<Void> event) {
+        if (request == null) {
+            return event;
+        }
+        request.awaitClient();
+        return event.thenRun(request::proceed);
     }
 
     /** Ends the request after its reply or the client's disconnection. Idempotent. */
