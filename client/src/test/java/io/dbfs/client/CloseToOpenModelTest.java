@@ -30,7 +30,7 @@ final class CloseToOpenModelTest {
 
     private final SplittableRandom random = new SplittableRandom(Seeds.ofRun());
     private final List<String> history = new ArrayList<>();
-    private byte[] expected;
+    private byte[] expected = new byte[0];
 
     private enum Step {
         LOCK,

@@ -57,6 +57,7 @@ final class FileReaderTest {
     }
 
     /** Reads the start of a file that consists of these extents. */
+    @SuppressWarnings("NullAway") // A read without read-ahead uses none of the omitted collaborators.
     private int read(int length, Extent... extents) {
         long size = extents[extents.length - 1].end();
         FileExtents map = new FileExtents(

@@ -1,6 +1,7 @@
 package io.dbfs.client.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.model.ContentsAttributes;
@@ -63,12 +64,12 @@ final class NewFileSenderTest {
                 0,
                 ContentsCommand.Durability.NONE);
         files.created(file.value(), HOME);
-        files.defer(
+        assertTrue(files.defer(
                         Intent.NONE,
                         file,
                         new ContentsCommand.Commit(file, data, 0, OptionalLong.empty(), OptionalLong.empty()),
                         0)
-                .orElseThrow();
+                .isPresent());
     }
 
     @Test
