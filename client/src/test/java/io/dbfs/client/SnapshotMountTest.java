@@ -18,6 +18,7 @@ import io.dbfs.common.fs.FileSystem;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,28 @@ final class SnapshotMountTest {
             assertErrno(Errno.ENOENT, () -> files.lookupSelf(Caller.ROOT, live.inode("later")));
             assertErrno(Errno.ENOENT, () -> stat(files, ".snapshots"));
             assertErrno(Errno.ENOENT, () -> live.fileSystem.snapshot("two"));
+        }
+    }
+
+    @Test
+    void aTraversalNeedsNoRequestForTheNamesThatItHasListed() throws IOException {
+        try (TestSystem system = new TestSystem()) {
+            TestMount live = system.patientMount().in("d");
+            for (int file = 0; file < 50; file++) {
+                live.put("f" + file, new byte[1]);
+            }
+            new TestSnapshots(system).take("one");
+            FileSystem files = live.fileSystem.snapshot("one");
+            InodeId directory = stat(files, "d").inode();
+            List<String> listed = names(files, "d");
+
+            Map<String, Long> calls = live.calls(() -> listed.forEach(name -> assertEquals(
+                    1,
+                    files.lookup(Caller.ROOT, directory, Name.of(name))
+                            .attributes()
+                            .sizeBytes())));
+            assertEquals(50, listed.size());
+            assertEquals(Map.of(), calls);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.dbfs.client.snapshot;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.dbfs.client.codec.SnapshotCalls;
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.model.ContentsAttributes;
@@ -11,6 +11,8 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,10 +27,18 @@ final class SnapshotInodes {
 
     private record Key(long epoch, InodeId inode) {}
 
+    private record ListedName(long epoch, InodeId directory, Name name) {}
+
     private final SnapshotClient client;
-    private final Cache<Key, Stat> cached = Caffeine.newBuilder()
+
+    /** Evicts the least recently used entry. Caffeine would reject most new entries during a traversal, before their only use. */
+    private final Cache<Key, Stat> cached =
+            CacheBuilder.newBuilder().maximumSize(CACHED_MAX).build();
+
+    /** The names of recent listings. They expire, so that a lookup notices when the snapshot is deleted. */
+    private final Cache<ListedName, Stat> listed = CacheBuilder.newBuilder()
             .maximumSize(CACHED_MAX)
-            .executor(Runnable::run)
+            .expireAfterWrite(Duration.ofNanos(SnapshotTree.CONTENTS_VALID_NANOS))
             .build();
 
     SnapshotInodes(SnapshotClient client) {
@@ -43,6 +53,20 @@ final class SnapshotInodes {
         Identity identity = client.call(SnapshotCalls.inode(node.epoch(), node.inode()))
                 .orElseThrow(() -> new FsException(Errno.ENOENT));
         return complete(node.epoch(), List.of(identity)).get(0);
+    }
+
+    /** Remembers an entry of a listing, because programs such as backups look up every name that they have listed. */
+    void addListed(Node directory, Name name, Stat stat) {
+        listed.put(new ListedName(directory.epoch(), directory.inode(), name), stat);
+    }
+
+    Stat lookup(Node directory, Name name) {
+        Stat known = listed.getIfPresent(new ListedName(directory.epoch(), directory.inode(), name));
+        if (known != null) {
+            return known;
+        }
+        Identity found = client.call(SnapshotCalls.lookup(directory.epoch(), directory.inode(), name.toBytes()));
+        return complete(directory.epoch(), List.of(found)).get(0);
     }
 
     /** Adds the attributes of the files' contents, with one request for each cluster. */

@@ -8,7 +8,6 @@ import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.inode.AttributeViews;
 import io.dbfs.client.model.DirectoryEntry;
 import io.dbfs.client.model.DirectoryPage;
-import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.SnapshotDirectory;
 import io.dbfs.client.snapshot.SnapshotInodes.Stat;
 import io.dbfs.client.snapshot.SnapshotNodes.Node;
@@ -125,10 +124,8 @@ final class SnapshotTree {
             return enter(parent.inode(), new String(name.toBytes(), StandardCharsets.ISO_8859_1))
                     .orElseThrow(() -> new FsException(Errno.ENOENT, "no such snapshot contains this directory"));
         }
-        Identity found = client.call(SnapshotCalls.lookup(parent.epoch(), parent.inode(), name.toBytes()));
-        return entry(
-                parent.sibling(found.inode()),
-                inodes.complete(parent.epoch(), List.of(found)).get(0));
+        Stat found = inodes.lookup(parent, name);
+        return entry(parent.sibling(found.identity().inode()), found);
     }
 
     /** Returns the parent of a directory, which is a live one for the list of snapshots. */
@@ -260,6 +257,7 @@ final class SnapshotTree {
         List<Listed> entries = new ArrayList<>(stats.size());
         for (int at = 0; at < stats.size(); at++) {
             DirectoryEntry entry = page.entries().get(at);
+            inodes.addListed(directory, entry.name(), stats.get(at));
             entries.add(
                     new Listed(entry.name(), entry.cookie(), entry(directory.sibling(entry.inode()), stats.get(at))));
         }
