@@ -150,6 +150,16 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap after garbage collection"
           description: "Raise the limit with `DBFS_JAVA_OPTS=-Xmx...` in its unit."
 
+      - alert: DbfsContentBackupOverdue
+        expr: >-
+          time() - max by (target) (dbfs_content_backup_last_success_timestamp_seconds)
+            > 2 * max by (target) (dbfs_content_backup_interval_seconds > 0)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup target {{ $labels.target }} has no complete content backup from its last two intervals"
+          description: "`dbfs backup target list` shows the last good backup and the last error."
+
       - alert: DbfsVersionsDiffer
         expr: count(count by (version) (dbfs_build_info)) > 1
         for: 1d

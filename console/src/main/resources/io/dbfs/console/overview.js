@@ -1,7 +1,7 @@
 // Is something wrong, what to do, how busy the system is, and how much space is left.
 
 import { showActivity } from "./activity.js";
-import { action, bar, bytes, coloured, element, list, number, setText, table, time } from "./elements.js";
+import { action, bar, bytes, coloured, duration, element, list, number, setText, table, time } from "./elements.js";
 import { order } from "./server.js";
 import { summary } from "./snapshots.js";
 
@@ -12,17 +12,20 @@ export function open(page, tools) {
   const findings = element("ul", { className: "findings" });
   const clusters = table("Clusters", ["Cluster", "Usage", "#Used", "#Free", "#Files", "#Under-replicated", "#Lost"], "No clusters yet.");
   const servers = table("Supernode processes", ["Supernode", "Role", "State", "Version"]);
+  const backups = table("Content backups", ["Target", "Repository", "Last good backup", "State"],
+    "File contents have no backup. Set one up with: dbfs backup target add");
   const space = element("p", { className: "space" });
   const snapshots = element("a", { href: "#snapshots" });
   page.append(verdict, findings);
   showActivity(page, tools);
   page.append(element("h2", {}, "Capacity"), space, element("p", {}, snapshots), clusters.box, element("h2", {}, "Supernode"), servers.box);
+  page.append(element("h2", {}, "Content backups"), backups.box);
 
   const mute = async (finding) => {
     const question = `Mute ${finding.code} on ${finding.subject} for how long? This applies to all users.`;
-    const duration = await tools.ask(question, "Mute", { text: "1d" });
-    if (duration) {
-      tools.act(order("status", "mute", { code: finding.code, subject: finding.subject, duration }));
+    const period = await tools.ask(question, "Mute", { text: "1d" });
+    if (period) {
+      tools.act(order("status", "mute", { code: finding.code, subject: finding.subject, duration: period }));
     }
   };
 
@@ -38,6 +41,7 @@ export function open(page, tools) {
     snapshots.parentNode.hidden = !status.snapshots;
     setText(snapshots, status.snapshots ? summary(status.snapshots.count, status.snapshots.held) : "");
     clusters.show(status.clusters, (cluster) => cluster.id, clusterCells);
+    backups.show(status.content_backups ?? [], (target) => target.name, backupCells);
     servers.show(status.supernodes, (server) => server.address, (server) => [
       server.address,
       server.leads ? "leader" : "follower",
@@ -60,6 +64,16 @@ function showFinding(item, finding) {
   setText(detail, ` ${finding.detail}, since ${time(finding.since)}`);
   setText(remedy, finding.remedy);
   setText(code, finding.code);
+}
+
+function backupCells(target) {
+  const state = target.running_on ? `running on ${target.running_on}` : target.failure ? `failed ${target.failure}` : "idle";
+  return [
+    target.name,
+    target.repository,
+    target.last_success ? `${duration(target.last_success.age_seconds)} ago` : coloured("warning", "none"),
+    coloured(target.failure ? "warning" : "", state),
+  ];
 }
 
 function clusterCells(cluster) {

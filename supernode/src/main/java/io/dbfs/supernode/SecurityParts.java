@@ -1,5 +1,6 @@
 package io.dbfs.supernode;
 
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
@@ -11,6 +12,7 @@ import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.TokenRequests;
 import io.dbfs.supernode.authority.UsersService;
+import io.dbfs.supernode.contentbackup.ContentBackupsService;
 import io.dbfs.supernode.encryption.EncryptionService;
 import io.dbfs.supernode.encryption.KeyRing;
 import io.dbfs.supernode.export.CapabilityReplies;
@@ -29,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The certificate authority's part of a supernode process. Thread-safe. */
+/** The parts of a supernode process that use the certificate authority or the group key. Thread-safe. */
 final class SecurityParts {
 
     private final AuthorityUpkeep upkeep;
@@ -38,6 +40,7 @@ final class SecurityParts {
     private final CapabilityReplies capabilities;
     private final KeyRing storageKeys;
     private final EncryptionService encryption;
+    private final ContentBackupsService backups;
 
     /** @param directory contains the CA's files; empty if this process issues no certificates */
     SecurityParts(
@@ -63,6 +66,7 @@ final class SecurityParts {
         capabilities = new CapabilityReplies(state, secrets);
         storageKeys = supernode.keyRing(keys::groupKey);
         encryption = new EncryptionService(state.replies(), storageKeys, supernode.directories());
+        backups = new ContentBackupsService(state, keys::groupKey, new TimeSource(clock, System::nanoTime));
     }
 
     /** The audit log beside the authority's files; without them nothing is written. */
@@ -73,7 +77,7 @@ final class SecurityParts {
     List<ServerServiceDefinition> services(AuditedCalls audit) {
         return Stream.concat(
                         services.stream().map(service -> ServerInterceptors.intercept(service, new CallerAddress())),
-                        Stream.of(audit.record(encryption.bindService(), "names")))
+                        Stream.of(encryption, backups).map(service -> audit.record(service.bindService(), "names")))
                 .toList();
     }
 
@@ -87,5 +91,6 @@ final class SecurityParts {
         provisional.ifPresent(ProvisionalCertificate::tick);
         upkeep.tick();
         storageKeys.tick();
+        backups.tick();
     }
 }

@@ -4,6 +4,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.metrics.MetricValues;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.BackupTargetStatus;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HealthFinding;
@@ -57,6 +58,21 @@ final class SupernodeMetrics {
             names.sessions().forEach((id, session) -> count[0]++);
             return count[0];
         });
+        perTarget(
+                metrics,
+                "dbfs_content_backup_failures",
+                "Consecutive failed runs of a content backup, by target.",
+                BackupTargetStatus::getFailures);
+        perTarget(
+                metrics,
+                "dbfs_content_backup_interval_seconds",
+                "The interval of the content backups to a target, or 0 if they are not scheduled.",
+                status -> status.getTarget().getIntervalSeconds());
+        perTarget(
+                metrics,
+                "dbfs_content_backup_last_success_timestamp_seconds",
+                "The time of the newest complete content backup to a target, or 0 if there is none.",
+                status -> status.getLastSuccess().getTimeMillis() / 1000);
         metrics.gauges("dbfs_health", "Unmuted findings of `dbfs health`, by code and severity.", this::addFindings);
         metrics.gauges(
                 "dbfs_nodes", "Storage nodes by health.", values -> clusters(status -> addNodes(status, values)));
@@ -70,6 +86,19 @@ final class SupernodeMetrics {
         metrics.gauges(name, help, values -> {
             if (state.leads()) {
                 values.add(state.readHere(count::applyAsLong));
+            }
+        });
+    }
+
+    private void perTarget(Metrics metrics, String name, String help, ToLongFunction<BackupTargetStatus> value) {
+        metrics.gauges(name, help, values -> {
+            if (state.leads()) {
+                for (BackupTargetStatus status : state.readHere(NamesReader::backupTargets)) {
+                    values.add(
+                            value.applyAsLong(status),
+                            "target",
+                            status.getTarget().getName());
+                }
             }
         });
     }

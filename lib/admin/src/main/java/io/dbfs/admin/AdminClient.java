@@ -16,6 +16,7 @@ import io.dbfs.admin.security.ServerProtection;
 import io.dbfs.admin.security.TokenAdmin;
 import io.dbfs.admin.security.UserAdmin;
 import io.dbfs.admin.status.HealthAdmin;
+import io.dbfs.admin.tree.BackupTargetAdmin;
 import io.dbfs.admin.tree.CountedUsage;
 import io.dbfs.admin.tree.MirrorAdmin;
 import io.dbfs.admin.tree.PathFinder;
@@ -82,6 +83,14 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
                 ? Optional.empty()
                 : CountedUsage.run(access, top.getId(), path, depth, UsageAge.CURRENT);
         return counted.orElseGet(() -> UsageWalk.run(access, top, path, depth, progress));
+    }
+
+    /** Returns the recent size of the files below a directory, or 0 if the supernode has not counted them. */
+    public long estimateBytes(String path) {
+        return CountedUsage.run(access, SystemTree.find(access, path).getId(), path, 0, UsageAge.RECENT).stream()
+                .flatMap(List::stream)
+                .mapToLong(UsageRow::bytes)
+                .sum();
     }
 
     /** Returns the administration of quotas. */
@@ -172,5 +181,9 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
     /** Returns the administration of snapshots. */
     public SnapshotAdmin snapshots() {
         return new SnapshotAdmin(access);
+    }
+
+    public BackupTargetAdmin backupTargets() {
+        return new BackupTargetAdmin(access);
     }
 }

@@ -231,8 +231,18 @@ public enum HealthCode {
     BACKUP_OVERDUE(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(15),
-            "the scheduled backups of a supernode process are failing, or the newest is older than twice `backup_interval`",
+            "the scheduled metadata backups of a supernode process are failing, or the newest is older than twice `backup_interval`",
             "correct the reported cause, and the backup is retried within an hour; see: dbfs backup list"),
+    CONTENT_BACKUP_FAILED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "the last run of a content backup has failed",
+            "correct the reported cause, and wait for the retry or run: dbfs backup run NAME"),
+    CONTENT_BACKUP_OVERDUE(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(15),
+            "a target has had no complete content backup for two of its intervals",
+            "check that dbfs-backup.timer runs on the supernode hosts; to see the cause, run: dbfs backup run NAME"),
     SYSTEM_MISMATCH(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,

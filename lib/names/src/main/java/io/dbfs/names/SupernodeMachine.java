@@ -110,6 +110,7 @@ public final class SupernodeMachine implements StateMachine {
             case CHANGE_SUPERNODES -> change(NamesCommand::getChangeSupernodes, MemberCommands::change);
             case ASSIGN_SYSTEM_ID -> change(NamesCommand::getAssignSystemId, MemberCommands::assignSystemId);
             case MUTE_FINDINGS -> change(NamesCommand::getMuteFindings, FindingMutes::mute);
+            case CONTENT_BACKUP -> change(NamesCommand::getContentBackup, ContentBackupCommands::apply);
             case SECURITY ->
                 replyOrRefusal(
                         NamesCommand::getSecurity,

@@ -14,6 +14,7 @@ final class HealthRules {
             SupernodeRules::check,
             EncryptionRules::check,
             SnapshotRules::check,
+            ContentBackupRules::check,
             QuotaRules::check,
             ReleaseRules::check);
 

@@ -14,6 +14,7 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.supernode.contentbackup.TargetSchedule;
 import io.dbfs.supernode.encryption.DirectoryReports;
 import io.dbfs.supernode.group.SupernodeState;
 import io.dbfs.supernode.registry.ClusterCapacity;
@@ -146,6 +147,8 @@ public final class SystemStatus {
                 .setRollback(state.rollback())
                 .setSnapshots(names.snapshots().summary())
                 .addAllPins(names.pins());
+        names.backupTargets()
+                .forEach(target -> reply.addBackupTargets(TargetSchedule.withDueTime(target, clock.millis())));
         List<RegisteredCluster> clusters = names.clusters();
         reply.setPartial(registry.isPartial(
                 clusters.stream().map(cluster -> new ClusterId(cluster.getId())).toList()));

@@ -53,7 +53,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
         state.replies()
                 .send(
                         "read tree",
-                        state.readCurrent(0, names -> TreeReads.read(names, request)),
+                        state.readAt(request.getEpoch(), 0, names -> TreeReads.read(names, request)),
                         ReadTreeReply.getDefaultInstance(),
                         client);
     }

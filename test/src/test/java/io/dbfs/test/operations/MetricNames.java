@@ -23,8 +23,11 @@ public final class MetricNames {
     /** What Prometheus does not count as part of the name. */
     private static final Pattern SUFFIX = Pattern.compile("_(bucket|count|sum|total)$");
 
-    /** Shown by mirrors alone, after the first failure or scrub, or while something is wrong. */
+    /** Shown only if a feature is in use, after the first failure or scrub, or while something is wrong. */
     private static final Set<String> RARE = Set.of(
+            "dbfs_content_backup_failures",
+            "dbfs_content_backup_interval_seconds",
+            "dbfs_content_backup_last_success_timestamp_seconds",
             "dbfs_health",
             "dbfs_mirror_complete",
             "dbfs_mirror_lag_seconds",

@@ -17,12 +17,13 @@ public record ExportAdmin(SystemAccess access) {
 
     /** Sorted by name. */
     public List<ExportRow> list() {
-        return access
-                .supernode(ExportsGrpc.getListExportsMethod(), ListExportsRequest.getDefaultInstance())
-                .getExportsList()
-                .stream()
-                .map(ExportRow::of)
-                .toList();
+        return exports().stream().map(ExportRow::of).toList();
+    }
+
+    /** Returns the exports as the supernode reports them, with the exact bytes of their paths. */
+    public List<ExportInfo> exports() {
+        return access.supernode(ExportsGrpc.getListExportsMethod(), ListExportsRequest.getDefaultInstance())
+                .getExportsList();
     }
 
     /** Removes an export, and keeps its directory. */

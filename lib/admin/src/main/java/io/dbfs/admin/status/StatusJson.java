@@ -84,6 +84,7 @@ public final class StatusJson {
                 protection(status.getProtection()),
                 status.getSystemId().isEmpty() ? null : status.getSystemId(),
                 status.hasSnapshots() ? SnapshotViews.Summary.of(status) : null,
+                known ? BackupTargetView.of(status, now) : null,
                 status.getFindingsList().stream().map(FindingView::of).toList());
     }
 
@@ -220,6 +221,7 @@ public final class StatusJson {
             @Nullable String security,
             @Nullable String systemId,
             SnapshotViews.@Nullable Summary snapshots,
+            @Nullable List<BackupTargetView> contentBackups,
             List<FindingView> findings) {}
 
     private record SupernodeView(

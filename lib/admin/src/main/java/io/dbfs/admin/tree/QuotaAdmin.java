@@ -16,6 +16,7 @@ import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
+import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.rpc.leader.RemoteCall;
 import io.grpc.MethodDescriptor;
@@ -82,6 +83,17 @@ public record QuotaAdmin(SystemAccess access) {
                         .isEmpty(),
                 CONFIRMATION_TIMEOUT);
         return new Changed(get(subject), mounts(ignores), mounts(lags));
+    }
+
+    /** Sets both limits, where 0 means none, and does not wait for the mounts. */
+    public void setWithoutWaiting(QuotaSubject subject, long bytes, long inodes) {
+        SetQuotaReply unused = call(
+                QuotasGrpc.getSetQuotaMethod(),
+                SetQuotaRequest.newBuilder()
+                        .setSubject(subject)
+                        .setBytes(bytes)
+                        .setInodes(inodes)
+                        .build());
     }
 
     /** Removes a quota, and fails if there is none. */

@@ -6,6 +6,7 @@ import io.dbfs.common.Progress;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DirectoryEntry;
+import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
@@ -149,6 +150,16 @@ public record ReplicaCountAdmin(SystemAccess access) {
         return page.getEntriesList().stream()
                 .filter(entry -> entry.getType() == type)
                 .map(DirectoryEntry::getInode);
+    }
+
+    /** Sets the number of up to 1,000 regular files. */
+    public void setFiles(List<Long> files, int replicas) {
+        GetInodesRequest request =
+                GetInodesRequest.newBuilder().addAllIds(files).build();
+        setFiles(
+                access.allClusters(),
+                access.supernode(NamesGrpc.getGetInodesMethod(), request).getInodesList(),
+                replicas);
     }
 
     private void setFiles(List<ClusterStatus> clusters, List<Inode> files, int replicas) {

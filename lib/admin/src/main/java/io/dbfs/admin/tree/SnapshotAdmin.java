@@ -10,6 +10,7 @@ import io.dbfs.admin.tree.SnapshotViews.Listed;
 import io.dbfs.admin.tree.SnapshotViews.Listing;
 import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.admin.tree.SnapshotViews.Space;
+import io.dbfs.common.BackupTargets;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Progress;
@@ -65,6 +66,16 @@ public record SnapshotAdmin(SystemAccess access) {
     /** Takes a snapshot that keeps the data of a backup for some time. */
     public Created createForBackup(Duration keep) {
         return create(CreateSnapshotRequest.newBuilder().setBackupKeepSeconds(Math.max(1, keep.toSeconds())));
+    }
+
+    /** Takes the snapshot of a content backup, which the supernode deletes when that run ends. */
+    public CreateSnapshotReply createForRun(long run) {
+        return call(
+                SnapshotsGrpc.getCreateSnapshotMethod(),
+                CreateSnapshotRequest.newBuilder()
+                        .setRequestId(run)
+                        .setBackupKeepSeconds(BackupTargets.SNAPSHOT_LIFETIME.toSeconds())
+                        .build());
     }
 
     private static void requireName(String name) {

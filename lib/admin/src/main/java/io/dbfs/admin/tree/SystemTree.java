@@ -30,10 +30,17 @@ public final class SystemTree implements TreeServers {
     private static final ByteString SELF = ByteString.copyFromUtf8(".");
 
     private final SystemAccess system;
+    private final long epoch;
 
     /** Does not take ownership of {@code system}. */
     public SystemTree(SystemAccess system) {
+        this(system, 0);
+    }
+
+    /** Reads the snapshot with this epoch, which requires feature level 3. */
+    public SystemTree(SystemAccess system, long epoch) {
         this.system = system;
+        this.epoch = epoch;
     }
 
     /** An inode in the snapshot with an epoch, or in the live filesystem for epoch 0. */
@@ -96,11 +103,16 @@ public final class SystemTree implements TreeServers {
 
     @Override
     public ReadTreeReply readTree(ReadTreeRequest request) {
-        return system.supernode(NamespaceChecksGrpc.getReadTreeMethod(), request);
+        return system.supernode(
+                NamespaceChecksGrpc.getReadTreeMethod(),
+                request.toBuilder().setEpoch(epoch).build());
     }
 
     @Override
     public StatReply stat(int homeCluster, StatRequest request) {
-        return system.contents(homeCluster, ContentsGrpc.getStatMethod(), request);
+        return system.contents(
+                homeCluster,
+                ContentsGrpc.getStatMethod(),
+                request.toBuilder().setEpoch(epoch).build());
     }
 }

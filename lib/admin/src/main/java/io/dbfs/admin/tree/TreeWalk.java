@@ -31,6 +31,11 @@ public final class TreeWalk<T> {
         /** Returns what to remember of a subdirectory; its entries follow later. */
         T enter(T directory, DirectoryEntry subdirectory);
 
+        /** Returns whether to visit the entries of a subdirectory. */
+        default boolean enters(T directory, DirectoryEntry subdirectory) {
+            return true;
+        }
+
         /**
          * Returns whether to visit the entries that a directory gets while it is read. A renamed entry is such an entry, and would be missed
          * otherwise, but the scan then has to catch up with the programs that add them.
@@ -105,7 +110,9 @@ public final class TreeWalk<T> {
             rest.push(new Position<>(position.directory(), last, position.end(), position.context()));
         }
         for (DirectoryEntry entry : part.getEntriesList()) {
-            if (entry.hasInode() && entry.getInode().getType() == InodeType.DIRECTORY) {
+            if (entry.hasInode()
+                    && entry.getInode().getType() == InodeType.DIRECTORY
+                    && visitor.enters(position.context(), entry)) {
                 rest.push(start(entry.getInodeId(), visitor.enter(position.context(), entry)));
             }
         }

@@ -14,6 +14,8 @@ import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.machine.runtime.LogState;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.names.state.NamesTables.Pair;
+import io.dbfs.proto.BackupTargetRecord;
+import io.dbfs.proto.BackupTargetStatus;
 import io.dbfs.proto.ChangePin;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ClusterPairsRecord;
@@ -72,6 +74,17 @@ public final class NamesReader {
     /** Returns what the state knows about rollbacks. */
     public NamesTimeline timeline() {
         return new NamesTimeline(state);
+    }
+
+    /** Returns the targets of content backups, by name. */
+    public List<BackupTargetStatus> backupTargets() {
+        List<BackupTargetStatus> targets = new ArrayList<>();
+        NamesTables.BACKUP_TARGETS.scan(state, (name, record) -> targets.add(record.getStatus()));
+        return targets;
+    }
+
+    public Optional<BackupTargetRecord> backupTarget(String name) {
+        return NamesTables.BACKUP_TARGETS.get(state, ByteString.copyFromUtf8(name));
     }
 
     /** Returns the snapshots and their schedule. */

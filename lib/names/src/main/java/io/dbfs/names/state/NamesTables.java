@@ -9,6 +9,7 @@ import io.dbfs.machine.KeySet;
 import io.dbfs.machine.Singleton;
 import io.dbfs.machine.Table;
 import io.dbfs.machine.history.History;
+import io.dbfs.proto.BackupTargetRecord;
 import io.dbfs.proto.ClusterPairsRecord;
 import io.dbfs.proto.DirectoryLeaseRecord;
 import io.dbfs.proto.EntryRecord;
@@ -115,6 +116,10 @@ public final class NamesTables {
             Codec.of(Quota.parser()));
 
     public static final Singleton<QuotaSettings> QUOTA_SETTINGS = new Singleton<>(44, Codec.of(QuotaSettings.parser()));
+
+    /** The targets of content backups, by name. */
+    public static final Table<ByteString, BackupTargetRecord> BACKUP_TARGETS =
+            new Table<>(75, KeyCodec.NAME, Codec.of(BackupTargetRecord.parser()));
 
     /** The history of the tables that snapshots include. */
     public static final History HISTORY = new History(key -> INODES.owns(key)
