@@ -41,6 +41,7 @@
     <module>host</module>
     <module>server</module>
     <module>setup</module>
+    <module>backup</module>
     <module>sdk/commands</module>
     <module>cli</module>
     <module>test</module>
@@ -100,6 +101,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-setup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -9,6 +9,7 @@
   <description>The dbfs command, which parses arguments and prints results.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-setup</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-backup</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-commands</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-csi</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>

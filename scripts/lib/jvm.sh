@@ -127,6 +127,8 @@ role_of() {
     supernode | node) [[ " $*" != *\ -c* && " $*" != *\ -[a-z]c* && " $*" != *\ @* ]] || role=$1 ;;
     # It has a mount's client, which it hardly uses.
     csi) role=mount ;;
+    # These serve a private mount for restic.
+    backup) [[ ${2:-} != run && "${2:-} ${3:-}" != 'contents restore' ]] || role=mount ;;
   esac
   for argument in "$@"; do
     case $argument in -h | --help | -d | --daemon | --persistent | --reload) role=tool ;; esac

@@ -97,7 +97,7 @@ public final class Background {
     }
 
     /** The launcher, which selects JVM flags by role; without one, the current JVM's command line. */
-    private static List<String> self() {
+    public static List<String> self() {
         String launcher = System.getProperty("dbfs.launcher");
         if (launcher != null) {
             return List.of(launcher);

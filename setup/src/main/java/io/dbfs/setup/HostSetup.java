@@ -125,6 +125,7 @@ public final class HostSetup {
             SetupSummary summary = new SetupSummary(admin, out);
             summary.printResilience(Optional.of(nodeAddress()));
             summary.scheduleSnapshots();
+            summary.printBackupAdvice();
             summary.printConsole();
             summary.printJoinCommands(Objects.toString(mountPoint, ""));
         }

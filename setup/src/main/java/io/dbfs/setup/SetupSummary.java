@@ -119,4 +119,11 @@ record SetupSummary(AdminClient admin, PrintWriter out) {
             out.println("To change this, see: " + Launcher.command() + " snapshot schedule --help");
         }
     }
+
+    void printBackupAdvice() {
+        if (admin.backupTargets().list().isEmpty()) {
+            out.println("File contents have no backup until you set one up; the daily backups contain only metadata.");
+            out.println("To back up the contents, see: " + Launcher.command() + " backup target add --help");
+        }
+    }
 }

@@ -14,6 +14,7 @@ final class ItemProgress implements Progress.Step {
     private static final long QUIET_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WINDOW = Duration.ofSeconds(5);
+    private static final int BAR_WIDTH = 20;
 
     private final String items;
     private final long expected;
@@ -49,10 +50,15 @@ final class ItemProgress implements Progress.Step {
     private String text() {
         boolean known = done <= expected;
         return items.equals(Progress.BYTES)
-                ? Quantities.describeBytes(done)
+                ? (known && expected > 0 ? bar() : "") + Quantities.describeBytes(done)
                         + (known ? " of " + Quantities.describeBytes(expected) : "")
                         + ", " + rate.describe(expected - done)
                 : done + (known ? " of " + expected : "") + " " + items + ", " + rate.describeItems(expected - done);
+    }
+
+    private String bar() {
+        int filled = (int) ((double) done / expected * BAR_WIDTH);
+        return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] ";
     }
 
     @Override

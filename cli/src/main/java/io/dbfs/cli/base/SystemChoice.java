@@ -63,7 +63,12 @@ public abstract class SystemChoice implements AutoCloseable {
         }
         return PathOperands.supernodes(command)
                 .filter(mounted -> !SystemFinder.isJoined(mounted))
-                .orElseGet(() -> SystemFinder.supernodes(null));
+                .orElseGet(this::defaultSupernodes);
+    }
+
+    /** Returns the addresses to use if the arguments select no system. */
+    protected List<String> defaultSupernodes() {
+        return SystemFinder.supernodes(null);
     }
 
     /** Returns how long to wait for a leader's answer. */

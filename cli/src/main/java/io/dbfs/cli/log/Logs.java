@@ -45,6 +45,11 @@ public final class Logs {
         }
     }
 
+    /** Configures a command that serves a private mount, and reports the failures of its calls itself. */
+    public static void ofPrivateMount(boolean verbose) {
+        level(verbose ? Level.DEBUG : Level.ERROR);
+    }
+
     /** Configures a server in the foreground or under systemd to log to standard error. */
     public static void ofServer(boolean verbose, LogFormat format) {
         boolean journal = JournalLines.isStandardError();

@@ -3,6 +3,7 @@ package io.dbfs.cli.monitor;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.admin.node.EncryptionView;
+import io.dbfs.admin.status.BackupTargetView;
 import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
@@ -11,6 +12,7 @@ import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.Colours;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
@@ -23,6 +25,7 @@ import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeStatus;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -78,6 +81,7 @@ public record StatusText(Ansi colours) {
                 .append(status.getReleasesPending())
                 .append(" deleted files to release\n")
                 .append(snapshots(SnapshotViews.Summary.of(status)))
+                .append(contentBackups(status))
                 .append(status.getSystemId().isEmpty() ? "" : "System ID: " + status.getSystemId() + "\n")
                 .append(
                         status.getEncryption().getRecoveryKey().isEmpty()
@@ -88,7 +92,15 @@ public record StatusText(Ansi colours) {
         return text.toString();
     }
 
-    /** Returns a line with the figures of {@code df}. An earlier release does not report them. */
+    private static String contentBackups(GetStatusReply status) {
+        if (status.getBackupTargetsCount() == 0 && status.getFeatureLevel() >= FeatureLevel.RELEASE_0_4) {
+            return "Content backups: none (see: dbfs backup target add --help)\n";
+        }
+        return BackupTargetView.of(status, InstantSource.system().instant()).stream()
+                .map(target -> "Content backups to " + target.name() + ": " + target.describeState() + "\n")
+                .collect(Collectors.joining());
+    }
+
     private static String snapshots(SnapshotViews.Summary summary) {
         if (summary.count() == 0 && summary.schedule().isEmpty()) {
             return "";
@@ -97,6 +109,7 @@ public record StatusText(Ansi colours) {
                 + SnapshotViews.Rule.describe(summary.schedule()) + "\n";
     }
 
+    /** Returns a line with the figures of {@code df}. An earlier release does not report them. */
     private static String space(GetStatusReply status) {
         return status.hasFreeBytes()
                 ? "\nSpace for files: " + Quantities.describeBytes(status.getFreeBytes()) + " free of "

@@ -1,5 +1,6 @@
 package io.dbfs.cli.start;
 
+import io.dbfs.backup.save.LocalSchedule;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.log.Logs;
 import io.dbfs.common.CommandFailure;
@@ -150,6 +151,7 @@ final class UpCommand extends BaseCommand {
             }
             system.awaitCertificates();
             lifetime.add("encryption reports", system.report(storage));
+            lifetime.add("content backups", new LocalSchedule(system.supernode(), system.mountSecurity()));
             Optional<String> url = system.startConsole(console);
             Optional<String> s3Url = Optional.empty();
             if (s3.isPresent()) {

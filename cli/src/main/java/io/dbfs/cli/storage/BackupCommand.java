@@ -1,6 +1,9 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.admin.AdminClient;
+import io.dbfs.cli.backup.BackupContentsCommand;
+import io.dbfs.cli.backup.BackupRunCommand;
+import io.dbfs.cli.backup.BackupTargetCommand;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
@@ -15,6 +18,7 @@ import io.dbfs.setup.HostBackups;
 import io.dbfs.setup.ServerRestore;
 import io.dbfs.support.host.HostName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +32,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Creates, lists, verifies and restores metadata backups.",
-            "A backup contains the namespace and the locations of file data. It does not contain the"
-                    + " file data itself."
+            "Backs up and restores file contents, or only the metadata.",
+            "A content backup (target, run, contents) has the files and settings, and survives the loss of all hosts.",
+            "A metadata backup (create, list, verify, restore) has the namespace and the locations of file data, but not the data itself."
         },
-        footer = "dbfs backup create /backup/monday")
+        subcommands = {BackupTargetCommand.class, BackupRunCommand.class, BackupContentsCommand.class},
+        footer = {
+            "dbfs backup target add offsite sftp:backup@vault:/srv/dbfs",
+            "dbfs backup run offsite",
+            "dbfs backup create /backup/monday"
+        })
 final class BackupCommand extends BaseCommand {
     @Command(
             name = "create",
@@ -59,6 +68,11 @@ final class BackupCommand extends BaseCommand {
         out().println(backup + ": "
                 + HostBackups.create(backup, system::admin, () -> takeSnapshot(system.admin(), keep), progress())
                         .text());
+        if (system.admin().status().getBackupTargetsList().stream()
+                .anyMatch(status -> status.getTarget().getName().equals(backup.toString()))) {
+            err().println("warning: this is a metadata backup in " + backup.toAbsolutePath()
+                    + "; for a content backup to the target of this name, run: dbfs backup run " + backup);
+        }
     }
 
     /** A backup without a snapshot is better than none, so a failure is only a warning. */
@@ -76,7 +90,7 @@ final class BackupCommand extends BaseCommand {
     @Command(
             name = "list",
             description = {
-                "Lists the scheduled backups on the supernode hosts.",
+                "Lists the scheduled metadata backups on the supernode hosts.",
                 "Asks each running supernode process for its own backups, and works without a leader."
             },
             footer = "dbfs backup list")
@@ -90,7 +104,7 @@ final class BackupCommand extends BaseCommand {
     @Command(
             name = "verify",
             description = {
-                "Checks that a backup is complete and undamaged.",
+                "Checks that a metadata backup is complete and undamaged.",
                 "Reads the whole backup, and shows when it was created and what it contains."
             },
             footer = "dbfs backup verify /backup/monday")
@@ -102,6 +116,11 @@ final class BackupCommand extends BaseCommand {
                             description = "A scheduled backup, or a directory written by `dbfs backup create`.")
                     Path backup)
             throws IOException {
+        if (Files.notExists(backup) || Files.isRegularFile(backup.resolve("config"))) {
+            throw CommandFailure.failed(backup
+                    + ": no metadata backup is there; for a target or a repository, use: dbfs backup contents verify "
+                    + backup);
+        }
         BackupSummary summary =
                 BackupSummary.of(backup, key.read().map(BackupKey::of).orElse(BackupKey.NONE), progress());
         output.println(summary.json(), backup + ": " + summary.text());
@@ -114,7 +133,8 @@ final class BackupCommand extends BaseCommand {
                 "Use this command when the whole supernode or a whole cluster has lost its metadata."
                         + " Existing chunks are kept and reused.",
                 "Run it with the same backup on every host before you start any of the affected servers."
-                        + " Their names and addresses must not have changed."
+                        + " Their names and addresses must not have changed.",
+                "To restore files from a content backup, use `dbfs backup contents restore`."
             },
             footer = "dbfs backup restore /backup/monday /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml")
     void restore(

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.dbfs.admin.tree.PolicyAdmin;
 import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Confirmation;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemFlags;

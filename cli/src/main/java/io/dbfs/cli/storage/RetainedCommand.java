@@ -4,6 +4,7 @@ import io.dbfs.admin.tree.RetainedAdmin;
 import io.dbfs.admin.tree.RetainedAdmin.RetainedVersion;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Confirmation;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.common.CommandFailure;

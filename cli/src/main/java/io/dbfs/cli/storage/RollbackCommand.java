@@ -1,6 +1,7 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Confirmation;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import java.io.IOException;

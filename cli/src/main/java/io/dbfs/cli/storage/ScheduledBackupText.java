@@ -32,7 +32,7 @@ final class ScheduledBackupText {
         for (SupernodeStatus supernode : supernodes) {
             String remark = switch (state(supernode)) {
                 case UNREACHABLE -> "not responding";
-                case OFF -> "scheduled backups are off";
+                case OFF -> "scheduled metadata backups are off";
                 case FAILING ->
                     "the last attempt failed: "
                             + supernode.getScheduledBackups().getFailure();
@@ -42,6 +42,7 @@ final class ScheduledBackupText {
                 out.println(supernode.getAddress() + ": " + remark);
             }
         }
+        out.println("These backups contain only metadata. For backups of file contents, see: dbfs backup target list");
     }
 
     static JsonObject json(SupernodeStatus supernode) {

@@ -4,6 +4,7 @@ import io.dbfs.admin.tree.SnapshotAdmin;
 import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Confirmation;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.common.config.Quantities;

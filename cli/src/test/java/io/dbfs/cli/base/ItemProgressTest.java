@@ -47,4 +47,11 @@ final class ItemProgressTest {
         assertEquals("", add(tooLow, 2 << 20).replaceAll(".*records.*", ""));
         assertEquals("4.0 MiB, 2.0 MiB/s", add(tooLow, 2 << 20));
     }
+
+    @Test
+    void showsABarForAKnownNumberOfBytes() {
+        ItemProgress progress = start("bytes", 8 << 20);
+        add(progress, 1 << 20);
+        assertEquals("[#####---------------] 2.0 MiB of 8.0 MiB, 1.0 MiB/s, 0:00:06 left", add(progress, 1 << 20));
+    }
 }

@@ -18,7 +18,7 @@ final class AdministratorCallsTest {
     @ArchTest
     static void administratorsMayCallWhatCommandsCall(JavaClasses classes) {
         List<MethodDescriptor<?, ?>> called = classes.stream()
-                .filter(type -> type.getPackageName().matches("io\\.dbfs\\.(admin|console|host|cli)\\b.*"))
+                .filter(type -> type.getPackageName().matches("io\\.dbfs\\.(admin|backup|console|host|cli)\\b.*"))
                 // This package is part of the servers, and uses their certificates.
                 .filter(type -> !type.getPackageName().equals("io.dbfs.host.encryption"))
                 .flatMap(type -> type.getMethodCallsFromSelf().stream())

@@ -62,6 +62,7 @@ final class LayeringTest {
             entry("gateway", BASE + "natives client sdk"),
             entry("s3", BASE + "support client gateway"),
             entry("console", BASE + "support admin sdk"),
+            entry("backup", BASE + "support natives machine admin client fuse daemon host"),
             entry("commands", BASE + "natives admin sdk gateway host"));
 
     /** These modules assemble the others, and may use whatever their pom files provide. */

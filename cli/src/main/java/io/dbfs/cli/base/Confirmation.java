@@ -1,6 +1,5 @@
-package io.dbfs.cli.storage;
+package io.dbfs.cli.base;
 
-import io.dbfs.cli.base.Terminal;
 import io.dbfs.common.CommandFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,14 +9,14 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;
 
 /** The option {@code --yes}, and the question that it answers. */
-final class Confirmation {
+public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation.")
     private boolean yes;
 
     /** Whether no question is needed. */
-    boolean isGiven() {
+    public boolean isGiven() {
         return yes;
     }
 
@@ -26,7 +25,7 @@ final class Confirmation {
      *
      * @throws CommandFailure if the answer is not yes, or there is no terminal to ask on
      */
-    void require(String consequence, PrintWriter err) throws IOException {
+    public void require(String consequence, PrintWriter err) throws IOException {
         if (yes) {
             return;
         }

@@ -1,0 +1,96 @@
+package io.dbfs.backup.restore;
+
+import io.dbfs.admin.AdminClient;
+import io.dbfs.backup.Manifest;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Errno;
+import io.dbfs.common.ExitCode;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.text.Quoting;
+import io.dbfs.proto.GetInodesRequest;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.NamesGrpc;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Applies the policies of a backup. A policy that this system cannot provide is reported, and the files get the default instead. */
+final class PolicyRestore {
+    private static final int BATCH = 1000;
+
+    private final AdminClient admin;
+    private final Inodes inodes;
+    private final Consumer<String> skipped;
+
+    /** Why a replica count is impossible, if it is. */
+    private final Map<Integer, Optional<String>> obstacles = new HashMap<>();
+
+    private final Map<Integer, List<Long>> pendingFiles = new HashMap<>();
+
+    PolicyRestore(AdminClient admin, Inodes inodes, Consumer<String> skipped) {
+        this.admin = admin;
+        this.inodes = inodes;
+        this.skipped = skipped;
+    }
+
+    /** Sets the policy of a directory at once, and that of a file at the latest in {@link #flush}. */
+    void apply(String path, InodeId inode, Manifest.Policy policy) {
+        Optional<String> obstacle = obstacles.computeIfAbsent(policy.replicas(), this::obstacle);
+        obstacle.ifPresent(reason -> skipped.accept("the replica count of " + Quoting.name(path) + ": " + reason));
+        int replicas = obstacle.isPresent() ? 0 : policy.replicas();
+        if (!policy.directory()) {
+            List<Long> batch = pendingFiles.computeIfAbsent(replicas, count -> new ArrayList<>());
+            batch.add(inode.value());
+            if (batch.size() == BATCH) {
+                flush();
+            }
+            return;
+        }
+        // The supernode ignores a directory that exists only under this client's lease.
+        inodes.sync(inode);
+        admin.replicaCounts().set(Inode.newBuilder().setId(inode.value()).build(), replicas);
+        try {
+            long unused = admin.policies().set(inode.value(), policy.mirrored());
+        } catch (FsException refused) {
+            if (refused.errno() != Errno.EBUSY) {
+                throw refused;
+            }
+            skipped.accept("the mirror policy of " + Quoting.name(path) + ": " + refused.explanation());
+        }
+    }
+
+    private Optional<String> obstacle(int replicas) {
+        try {
+            admin.replicaCounts().requireHosts(replicas);
+            return Optional.empty();
+        } catch (CommandFailure refused) {
+            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
+                throw refused;
+            }
+            return Optional.ofNullable(refused.getMessage());
+        }
+    }
+
+    void flush() {
+        pendingFiles.forEach((replicas, files) -> admin.replicaCounts().setFiles(files, replicas));
+        pendingFiles.clear();
+    }
+
+    /** Gives an existing directory the policy of the restored directory whose entries it receives. */
+    void copy(InodeId from, String destination) {
+        Inode source = admin.access()
+                .supernode(
+                        NamesGrpc.getGetInodesMethod(),
+                        GetInodesRequest.newBuilder().addIds(from.value()).build())
+                .getInodes(0);
+        apply(
+                destination,
+                new InodeId(admin.policies().find(destination).getId()),
+                new Manifest.Policy(
+                        /* directory= */ true, source.getStorageClass().getReplicas(), source.getMirrored()));
+    }
+}
