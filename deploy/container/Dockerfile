@@ -8,7 +8,7 @@ FROM ${BASE}
 ARG PACKAGE
 COPY ${PACKAGE} /tmp/dbfs.deb
 RUN apt-get update \
-  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/dbfs.deb \
+  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/dbfs.deb restic openssh-client \
   && apt-get clean \
   && rm -rf /tmp/dbfs.deb /var/lib/apt/lists/*
 # Everything that it writes: configuration and certificates, data. /tmp can be a tmpfs, and all else read-only.

@@ -12,6 +12,7 @@ Requires: fuse3
 Requires: fuse3-libs
 Requires: shadow-utils
 Recommends: bash-completion
+Recommends: restic
 # For the mount option fuse=jnr.
 Suggests: fuse-libs
 
@@ -40,7 +41,7 @@ fi
 getent passwd dbfs >/dev/null || useradd --system --home-dir /var/lib/dbfs --shell /sbin/nologin dbfs
 
 %post
-[ ! -d /run/systemd/system ] || { systemctl daemon-reload && systemctl start dbfs-certificates.timer; }
+[ ! -d /run/systemd/system ] || { systemctl daemon-reload && systemctl start dbfs-certificates.timer dbfs-backup.timer; }
 # Of the version before.
 rm -f /var/cache/dbfs/*.jsa
 /usr/share/dbfs/scripts/lib/archive-classes ||
@@ -64,6 +65,7 @@ fi
 stop 'dbfs-node@*'
 stop dbfs-supernode.service
 stop 'dbfs-certificates.*'
+stop 'dbfs-backup.*'
 rm -f /var/cache/dbfs/*.jsa*
 
 %postun
@@ -77,7 +79,7 @@ rm -f /var/cache/dbfs/*.jsa*
 /usr/sbin/mount.fuse.dbfs
 /usr/sbin/umount.fuse.dbfs
 /usr/lib/systemd/system/dbfs-*
-/usr/lib/systemd/system/timers.target.wants/dbfs-certificates.timer
+/usr/lib/systemd/system/timers.target.wants/dbfs-*.timer
 /usr/share/dbfs
 /usr/share/bash-completion/completions/dbfs
 /usr/share/fish/vendor_completions.d/dbfs.fish

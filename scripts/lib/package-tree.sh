@@ -25,7 +25,7 @@ lay_out_package() {
     sed 's|/usr/local/bin/dbfs|/usr/bin/dbfs|' "$unit" >"$1/usr/lib/systemd/system/$(basename "$unit")"
   done
   mkdir "$1/usr/lib/systemd/system/timers.target.wants"
-  ln -s ../dbfs-certificates.timer "$1/usr/lib/systemd/system/timers.target.wants/"
+  ln -s ../dbfs-{certificates,backup}.timer "$1/usr/lib/systemd/system/timers.target.wants/"
   for example in "$root"/deploy/examples/*.yaml; do
     cp "$example" "$1/etc/dbfs/$(basename "$example").example"
   done
