@@ -76,11 +76,13 @@ missing_packages() {
         command -v ps >/dev/null || echo procps
         command -v prometheus >/dev/null || echo prometheus
         command -v strace >/dev/null || echo strace
+        command -v restic >/dev/null || echo restic
         command -v curl >/dev/null || echo curl
         command -v mkfs.ext4 >/dev/null || [[ -x /usr/sbin/mkfs.ext4 ]] || echo e2fsprogs
         command -v ip >/dev/null || echo iproute2
         command -v nsenter >/dev/null || echo util-linux
         ;;
+      restic) command -v restic >/dev/null || echo restic ;;
       programs) missing_programs ;;
       hosts)
         command -v jq >/dev/null || echo jq

@@ -42,6 +42,8 @@ STEPS = {
                     scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
     "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
                scripts("s3"), uses_host_ports=True),
+    "backups": Step("content backups: the loss of a site, and two versions of restic with S3; needs micromamba",
+                    scripts("systemd-test site_loss", "backups"), uses_host_ports=True),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",

@@ -218,6 +218,8 @@ final class Bench {
                 new OverheadExperiment(start("metrics", layout.withMetrics()), start("none", layout), options, report)
                         .metrics();
             case KEEPER -> KeeperExperiment.run(start("DBFS", layout), options, report);
+            case BACKUP_RATES -> new BackupExperiment(start("DBFS", layout), options, report).rates();
+            case BACKUP_INCREMENTAL -> new BackupExperiment(start("DBFS", layout), options, report).incremental();
             case QUOTA_RATES -> quotas().rates(options.rounds(1, 5));
             case QUOTA_OVERSHOOT -> quotas().overshoot();
             case QUOTA_INDEX -> quotas().index(options.files(10_000, 200_000));

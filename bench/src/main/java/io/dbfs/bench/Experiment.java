@@ -31,6 +31,8 @@ enum Experiment {
     TLS("the overhead of TLS"),
     METRICS("the overhead of scraping metrics"),
     KEEPER("small files on a mount with and without a keeper"),
+    BACKUP_RATES("a first content backup and a restore, beside restic on the local disk"),
+    BACKUP_INCREMENTAL("a content backup in which 100 of 1,000,000 files have changed"),
     QUOTA_RATES("creates and streamed writes with and without a quota"),
     QUOTA_OVERSHOOT("by how much 1, 4 and 16 clients exceed a quota of 1 GiB"),
     QUOTA_INDEX("the lag and the rebuild of the usage index, and dbfs du"),

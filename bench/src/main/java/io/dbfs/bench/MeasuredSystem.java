@@ -1,5 +1,6 @@
 package io.dbfs.bench;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.client.DbfsFileSystem;
@@ -150,6 +151,19 @@ final class MeasuredSystem implements Side, Closeable {
     /** Opens a client in this process. It has its own session and buffers, as a mount has. */
     DbfsFileSystem connect(String host) throws IOException {
         return Fill.connect(system.supernodeAddresses(), security(Role.MOUNT), host);
+    }
+
+    /** Runs a command as an administrator of this system, and returns its output. */
+    @CanIgnoreReturnValue
+    String dbfs(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "DBFS_SECURITY=" + home.resolve("security"),
+                "RESTIC_CACHE_DIR=" + home.resolve("cache"),
+                script.toString()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--supernodes", String.join(",", system.supernodeAddresses())));
+        return BenchHost.run(command.toArray(String[]::new));
     }
 
     /** Creates files until the system has this many inodes. */

@@ -156,7 +156,7 @@ public final class DbfsCommand {
         }
     }
 
-    static ProcessBuilder builder(int heapMegabytes, List<String> arguments) {
+    public static ProcessBuilder builder(int heapMegabytes, List<String> arguments) {
         return builder(SharedClasses.flags(), heapMegabytes, arguments);
     }
 

@@ -18,6 +18,8 @@ enum Action {
     FAILOVER,
     /** A backup, which is restored once or twice. */
     RESTORE,
+    /** Content backups, of which some are killed, and a restore of the last one. */
+    CONTENT_BACKUP,
     /** The supernode runs on older copies of its disks for a while. */
     ROLLBACK,
     /** Encrypts the system, or rotates its keys. */
@@ -46,6 +48,7 @@ enum Action {
             case MIRROR -> run.mirror().mirror(dice);
             case FAILOVER -> run.mirror().failOverAndBack(dice);
             case RESTORE -> new RestoreActions(run, dice).restoreBackup();
+            case CONTENT_BACKUP -> new ContentBackupActions(run, dice).backUpAndRestore();
             case ROLLBACK -> new RestoreActions(run, dice).rollBackSupernode();
             case ENCRYPTION -> new KeyActions(run, dice).encryptOrRotate();
             case CERTIFICATES -> new KeyActions(run, dice).rotateCertificates();

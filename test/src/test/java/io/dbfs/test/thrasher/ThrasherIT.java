@@ -47,6 +47,11 @@ final class ThrasherIT {
     }
 
     @Test
+    void contentsAreBackedUpAndRestoredUnderFaults() throws IOException {
+        run(5, Stream.of(Action.CONTENT_BACKUP));
+    }
+
+    @Test
     @Tag("long")
     @EnabledIfSystemProperty(named = "dbfs.thrasher.minutes", matches = ".+")
     void theSeedsOfTheRunFindNothing() throws IOException {
