@@ -218,6 +218,22 @@ class HealthRulesTest {
 
     private static void addSpaceFaults(Map<HealthCode, Consumer<HealthRulesTest>> faults) {
         faults.put(
+                HealthCode.CONTENT_BACKUP_FAILED,
+                system -> system.status
+                        .addBackupTargetsBuilder()
+                        .setFailures(1)
+                        .setFailure("on a: no space is left")
+                        .getTargetBuilder()
+                        .setName("offsite"));
+        faults.put(
+                HealthCode.CONTENT_BACKUP_OVERDUE,
+                system -> system.status
+                        .addBackupTargetsBuilder()
+                        .setCreatedMillis(NOW.toEpochMilli() - 3 * HOUR)
+                        .getTargetBuilder()
+                        .setName("offsite")
+                        .setIntervalSeconds(3600));
+        faults.put(
                 HealthCode.ROLLBACK_SUSPECTED,
                 system -> system.status.getRollbackBuilder().setSuspected(true));
         faults.put(
