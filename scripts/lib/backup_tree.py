@@ -57,6 +57,8 @@ def create_projects() -> None:
     os.chown("projects/program", 4_000_000_000, 1002)
     os.chmod("projects/program", 0o6750)
     os.setxattr("projects/program", "security.capability", CAP_NET_BIND_SERVICE)
+    os.chown("projects/size-0", 1001, 1002)
+    os.chmod("projects/size-0", 0o6755)
     os.setxattr("projects/size-1", "user.binary", bytes(range(256)))
     os.setxattr("projects/size-1", "user.empty", b"")
     os.setxattr("projects/size-1", "trusted.note", b"root only")

@@ -12,6 +12,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.fuse.Xattrs;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -52,24 +53,21 @@ record Inodes(FileSystem files) {
 
     /** Deletes a directory with everything in it, if it exists. */
     void deleteTree(InodeId parent, Name name) {
-        Optional<Attributes> top = DirectoryWalk.lookup(files, parent, name);
-        if (top.isEmpty()) {
-            return;
-        }
-        DirectoryWalk walk = new DirectoryWalk(files, top.get(), 0);
-        for (Optional<DirectoryWalk.Child> next = walk.next();
-                next.isPresent() || !walk.isAtTop();
-                next = walk.next()) {
-            if (next.isEmpty()) {
-                Name left = walk.leave().name();
-                files.removeDirectory(Caller.ROOT, walk.directory().inode(), left);
-            } else if (FileClient.isDirectory(next.get().attributes())) {
-                walk.enter(next.get());
-            } else {
-                files.unlink(Caller.ROOT, walk.directory().inode(), next.get().name());
-            }
-        }
-        files.removeDirectory(Caller.ROOT, parent, name);
+        DirectoryWalk.lookup(files, parent, name).ifPresent(top -> DirectoryWalk.deleteTree(files, parent, name, top));
+    }
+
+    /** Stores a short text atomically, as the target of a new symbolic link. */
+    void writeText(InodeId directory, String name, String text) {
+        files.forget(
+                files.makeSymlink(Caller.ROOT, directory, Name.of(name), text.getBytes(StandardCharsets.UTF_8))
+                        .attributes()
+                        .inode(),
+                1);
+    }
+
+    Optional<String> readText(InodeId directory, List<String> names) {
+        return find(directory, names)
+                .map(link -> new String(files.readLink(Caller.ROOT, link.inode()), StandardCharsets.UTF_8));
     }
 
     /** Returns the number and the sizes of the regular files below a directory. Each hard link counts. */

@@ -11,9 +11,8 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.text.ByteText;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /** Adds to the files that restic has restored what only the manifest has: exact special files, and some extended attributes. */
 final class Repairs {
@@ -21,10 +20,10 @@ final class Repairs {
     private final FileSystem files;
     private final InodeId tree;
 
-    /** The new inodes of the nodes that have several names, by their number in the backup. */
-    private final Map<Long, InodeId> linked = new HashMap<>();
+    private final StagedTable linked;
 
-    Repairs(Inodes inodes, InodeId tree) {
+    Repairs(Inodes inodes, InodeId tree, StagedTable linked) {
+        this.linked = linked;
         this.inodes = inodes;
         this.files = inodes.files();
         this.tree = tree;
@@ -50,13 +49,15 @@ final class Repairs {
         if (DirectoryWalk.lookup(files, parent.inode(), name).isPresent()) {
             files.unlink(Caller.ROOT, parent.inode(), name);
         }
-        InodeId first = linked.get(node.inode());
-        if (first != null) {
-            FileSystem.Entry unused = files.link(Caller.ROOT, first, parent.inode(), name);
+        Optional<String> first = node.links() > 1 ? linked.get(node.inode()) : Optional.empty();
+        if (first.isPresent()) {
+            InodeId inode = InodeId.of(Long.parseLong(first.get()));
+            FileSystem.Entry unused = files.link(Caller.ROOT, inode, parent.inode(), name);
+            files.forget(inode, 1);
         } else {
             InodeId created = create(parent.inode(), name, node);
             if (node.links() > 1) {
-                linked.put(node.inode(), created);
+                linked.put(node.inode(), String.valueOf(created.value()));
             }
         }
         inodes.setTimes(parent.inode(), parent.mtimeNanos());
@@ -73,6 +74,7 @@ final class Repairs {
         AttributeChange owner = AttributeChange.NONE.withUid((int) node.uid()).withGid((int) node.gid());
         inodes.change(inode, target == null ? owner.withMode(node.mode()) : owner);
         inodes.setTimes(inode, node.mtimeNanos());
+        files.forget(inode, 1);
         return inode;
     }
 }

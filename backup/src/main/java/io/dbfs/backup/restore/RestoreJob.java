@@ -1,5 +1,6 @@
 package io.dbfs.backup.restore;
 
+import com.google.common.base.Ascii;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.backup.FileClient;
 import io.dbfs.backup.Manifest;
@@ -89,6 +90,8 @@ public final class RestoreJob {
             try (Staging staging = Staging.open(inodes, Selection.names(paths.destination()))) {
                 if (staging.completion().isEmpty()) {
                     stage(staging, client, work);
+                } else {
+                    staging.errors().values().forEach(this::reportDamaged);
                 }
                 Staging.Completion done = staging.completion()
                         .filter(found -> found.origin().equals(origin()))
@@ -143,12 +146,19 @@ public final class RestoreJob {
         }
     }
 
-    private void reportError(String error) {
+    private void reportError(String error, Staging staging) {
         // The manifest has already named the paths that are too long.
         if (missing == 0 || !error.endsWith("file name too long")) {
-            errors++;
-            warnings.accept("damaged or missing: " + error);
+            if (ignoresErrors) {
+                staging.errors().put(errors, Ascii.truncate(error, StagedTable.CHARACTERS_MAX, "..."));
+            }
+            reportDamaged(error);
         }
+    }
+
+    private void reportDamaged(String error) {
+        errors++;
+        warnings.accept("damaged or missing: " + error);
     }
 
     private void skip(String setting) {
@@ -162,7 +172,7 @@ public final class RestoreJob {
         InodeId tree = staging.newTree();
         PolicyRestore policies = new PolicyRestore(admin, inodes, this::skip);
         try {
-            assemble(tree, policies, client, work);
+            assemble(staging, tree, policies, client, work);
         } catch (CommandFailure | FsException failure) {
             CommandError error = CommandError.about(failure);
             throw CommandFailure.of(
@@ -201,7 +211,7 @@ public final class RestoreJob {
                         origin(), sizes.getCount(), sizes.getSum(), top.get().mtimeNanos()));
     }
 
-    private void assemble(InodeId tree, PolicyRestore policies, FileClient client, WorkDirectory work)
+    private void assemble(Staging staging, InodeId tree, PolicyRestore policies, FileClient client, WorkDirectory work)
             throws IOException {
         Inodes inodes = new Inodes(client.files());
         Manifest manifest = new Manifest(work.manifest());
@@ -212,19 +222,26 @@ public final class RestoreJob {
                         .filter(Manifest.Policy::directory)
                         .ifPresent(policy -> policies.apply(
                                 entry.path(), inodes.makeDirectories(tree, Selection.names(entry.path())), policy)));
-        try (Progress.Step step = progress.start(
-                Progress.BYTES, paths.source().equals("/") ? backup.totals().bytes() : 0)) {
-            Mount mount = client.mount(new RestoreView(client.files(), tree, step, cancellation));
+        try (DeferredAttributes attributes = new DeferredAttributes(inodes::stat, inodes::change);
+                Progress.Step step = progress.start(
+                        Progress.BYTES,
+                        paths.source().equals("/") ? backup.totals().bytes() : 0)) {
+            Mount mount = client.mount(new RestoreView(client.files(), tree, attributes, step, cancellation));
             try (mount) {
-                repository.restore(backup, paths.source(), work.mountPoint().resolveSibling(""), this::reportError);
+                repository.restore(
+                        backup,
+                        paths.source(),
+                        work.mountPoint().resolveSibling(""),
+                        error -> reportError(error, staging));
             }
+            cancellation.check();
+            attributes.awaitAll();
         }
-        cancellation.check();
         if (errors > 0 && !ignoresErrors) {
             throw CommandFailure.failed(
                     "restic could not restore the files that are listed above; check the repository, or add --ignore-errors to restore the others");
         }
-        forEach(manifest, new Repairs(inodes, tree)::apply);
+        forEach(manifest, new Repairs(inodes, tree, staging.links())::apply);
         inodes.sync(tree);
         forEach(
                 manifest,

@@ -33,9 +33,16 @@ final class RestoreView extends ForwardingFileSystem {
     private final InodeId root;
     private final Progress.Step step;
     private final Cancellation cancellation;
+    private final DeferredAttributes attributes;
 
-    RestoreView(FileSystem files, InodeId root, Progress.Step step, Cancellation cancellation) {
+    RestoreView(
+            FileSystem files,
+            InodeId root,
+            DeferredAttributes attributes,
+            Progress.Step step,
+            Cancellation cancellation) {
         super(files);
+        this.attributes = attributes;
         this.root = root;
         this.step = step;
         this.cancellation = cancellation;
@@ -115,12 +122,22 @@ final class RestoreView extends ForwardingFileSystem {
 
     @Override
     public Attributes setAttributes(Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
-        return changeAndGet(() -> super.setAttributes(caller, inode, handle, change));
+        return changeAndGet(() -> {
+            if (change.sizeBytes().isEmpty()) {
+                return attributes.add(inode, change);
+            }
+            attributes.await(inode);
+            return super.setAttributes(caller, inode, handle, change);
+        });
     }
 
     @Override
     public void setXattr(Caller caller, InodeId inode, byte[] name, byte[] value, XattrMode mode) {
-        change(() -> super.setXattr(caller, inode, name, value, mode));
+        change(() -> {
+            // A later change of the owner would remove capabilities, and one of the mode would alter an ACL.
+            attributes.await(inode);
+            super.setXattr(caller, inode, name, value, mode);
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.dbfs.backup.restore;
 
+import com.google.common.base.Suppliers;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.admin.tree.QuotaAdmin;
@@ -23,18 +24,22 @@ import io.dbfs.proto.QuotaSubject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Applies the settings of a backup. It is idempotent, keeps the quotas, exports and users that exist, and reports what it skips. */
 record SettingsRestore(AdminClient admin, RestorePaths paths, Consumer<String> skipped) {
     void apply(SystemSettings settings) {
         settings.quotas().forEach(this::restore);
         boolean hasTls = admin.statusFromLeader().getProtection() != Protection.PROTECTION_OFF;
+        Supplier<Set<ExportInfo>> existing =
+                Suppliers.memoize(() -> Set.copyOf(admin.exports().exports()));
         for (SystemSettings.Export export : settings.exports()) {
             if (paths.isInPlace() && paths.translate(export.path()).isPresent()) {
                 attempt("the export " + export.name(), () -> {
                     requireTls(hasTls);
-                    restore(export);
+                    restore(export, existing.get());
                 });
             }
         }
@@ -77,7 +82,7 @@ record SettingsRestore(AdminClient admin, RestorePaths paths, Consumer<String> s
         }
     }
 
-    private void restore(SystemSettings.Export export) {
+    private void restore(SystemSettings.Export export, Set<ExportInfo> existing) {
         // The name of a volume's export contains the inode number of its directory.
         String name = VolumeExportName.matches(export.name())
                 ? VolumeExportName.of(new InodeId(
@@ -88,7 +93,7 @@ record SettingsRestore(AdminClient admin, RestorePaths paths, Consumer<String> s
                 .setPath(ByteText.encode(export.path()))
                 .setRules(export.rules())
                 .build();
-        if (!admin.exports().exports().contains(wanted)) {
+        if (!existing.contains(wanted)) {
             admin.exports()
                     .create(CreateExportRequest.newBuilder()
                             .setName(name)

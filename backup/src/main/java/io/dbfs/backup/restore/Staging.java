@@ -16,7 +16,6 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.security.Sha256;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -159,15 +158,23 @@ final class Staging implements AutoCloseable {
             throw occupied(destination.subList(0, Math.min(depth + 1, destination.size())));
         }
         inodes.deleteTree(directory, Name.of(TREE));
+        errors().clear();
+        links().clear();
         return inodes.makeDirectories(directory, List.of(TREE));
     }
 
     Optional<Completion> completion() {
-        return inodes.find(directory, List.of(COMPLETE))
-                .map(link -> new Gson()
-                        .fromJson(
-                                new String(files.readLink(Caller.ROOT, link.inode()), StandardCharsets.UTF_8),
-                                Completion.class));
+        return inodes.readText(directory, List.of(COMPLETE)).map(json -> new Gson().fromJson(json, Completion.class));
+    }
+
+    /** Returns the errors that were ignored while the tree was restored, numbered from 0. */
+    StagedTable errors() {
+        return new StagedTable(inodes, directory, "errors");
+    }
+
+    /** Returns the new inode numbers of the special files that have several names, by their number in the backup. */
+    StagedTable links() {
+        return new StagedTable(inodes, directory, "links");
     }
 
     /** Records that the tree is complete and durable. From now on, a repeated command continues with {@link #publish}. */
@@ -176,11 +183,7 @@ final class Staging implements AutoCloseable {
         if (!inodes.find(directory, List.of(TREE)).map(Attributes::inode).equals(Optional.of(tree))) {
             throw CommandFailure.failed("another command has changed " + path() + "; run the restore again");
         }
-        FileSystem.Entry unused = files.makeSymlink(
-                Caller.ROOT,
-                directory,
-                Name.of(COMPLETE),
-                new Gson().toJson(completion).getBytes(StandardCharsets.UTF_8));
+        inodes.writeText(directory, COMPLETE, new Gson().toJson(completion));
         inodes.sync(directory);
     }
 

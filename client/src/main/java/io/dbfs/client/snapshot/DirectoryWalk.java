@@ -97,6 +97,23 @@ public final class DirectoryWalk {
         }
     }
 
+    /** Deletes a directory with everything in it. No other client may be changing it. */
+    public static void deleteTree(FileSystem fileSystem, InodeId parent, Name name, Attributes directory) {
+        DirectoryWalk walk = new DirectoryWalk(fileSystem, directory, 0);
+        for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
+            if (next.isEmpty()) {
+                Name left = walk.leave().name();
+                fileSystem.removeDirectory(Caller.ROOT, walk.directory().inode(), left);
+            } else if (next.get().attributes().type() == InodeType.DIRECTORY) {
+                walk.enter(next.get());
+            } else {
+                fileSystem.unlink(
+                        Caller.ROOT, walk.directory().inode(), next.get().name());
+            }
+        }
+        fileSystem.removeDirectory(Caller.ROOT, parent, name);
+    }
+
     /** Drops the reference that an entry has counted, and returns its attributes. */
     static Attributes forget(FileSystem fileSystem, FileSystem.Entry entry) {
         fileSystem.forget(entry.attributes().inode(), 1);

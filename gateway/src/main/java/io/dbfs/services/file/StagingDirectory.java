@@ -1,7 +1,6 @@
 package io.dbfs.services.file;
 
 import io.dbfs.client.snapshot.DirectoryWalk;
-import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;
@@ -9,7 +8,6 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
@@ -72,7 +70,7 @@ public final class StagingDirectory implements AutoCloseable {
     @Override
     public void close() {
         try {
-            delete(fileSystem, name, directory);
+            DirectoryWalk.deleteTree(fileSystem, InodeId.TRANSFERS, name, directory);
         } catch (FsException e) {
             LOG.warn("the staging directory {} will be deleted when it expires: {}", name, e.explanation());
         }
@@ -89,22 +87,6 @@ public final class StagingDirectory implements AutoCloseable {
                     Name.of("expired-" + UUID.randomUUID()),
                     RenameMode.NO_REPLACE);
         }
-        delete(fileSystem, name, directory);
-    }
-
-    private static void delete(FileSystem fileSystem, Name name, Attributes directory) {
-        DirectoryWalk walk = new DirectoryWalk(fileSystem, directory, 0);
-        for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
-            if (next.isEmpty()) {
-                Name left = walk.leave().name();
-                fileSystem.removeDirectory(Caller.ROOT, walk.directory().inode(), left);
-            } else if (next.get().attributes().type() == InodeType.DIRECTORY) {
-                walk.enter(next.get());
-            } else {
-                fileSystem.unlink(
-                        Caller.ROOT, walk.directory().inode(), next.get().name());
-            }
-        }
-        fileSystem.removeDirectory(Caller.ROOT, InodeId.TRANSFERS, name);
+        DirectoryWalk.deleteTree(fileSystem, InodeId.TRANSFERS, name, directory);
     }
 }
