@@ -21,7 +21,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -114,10 +116,13 @@ final class ResticProcess {
         cancellation.check();
         LOG.debug("running {}", builder.command());
         Process process = builder.start();
-        CompletableFuture<Void> read = CompletableFuture.allOf(
-                read(process.getInputStream(), output), read(process.getErrorStream(), this::addError));
+        // The output can outlast restic, if a program that it has started keeps a pipe open.
+        CompletableFuture<Void> finished = CompletableFuture.allOf(
+                process.onExit(),
+                read(process.getInputStream(), output),
+                read(process.getErrorStream(), this::addError));
         try {
-            while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            while (!awaitBriefly(finished)) {
 
                 if (errors.isRetryingInVain()) {
                     stop(process);
@@ -130,7 +135,6 @@ final class ResticProcess {
                     throw failure;
                 }
             }
-            read.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -141,12 +145,26 @@ final class ResticProcess {
         return process.exitValue();
     }
 
+    private static boolean awaitBriefly(CompletableFuture<Void> finished) throws IOException, InterruptedException {
+        try {
+            finished.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException running) {
+            return false;
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw new IOException("the output of restic cannot be read", failure);
+        }
+    }
+
     private boolean isStalled(Process process) {
         if (System.nanoTime() - progressNanos < stallTimeout.toNanos()) {
             return false;
         }
         progressed();
-        if (!stallTimeout.equals(STALL_TIMEOUT)) {
+        if (!stallTimeout.equals(STALL_TIMEOUT) || !process.isAlive()) {
             return true;
         }
         long before = readBytes;
@@ -211,6 +229,9 @@ final class ResticProcess {
 
     /** restic 0.14 removes its lock only after SIGINT, which Java cannot send, and only when its current uploads have ended. */
     private void stop(Process process) throws IOException, InterruptedException {
+        if (!process.isAlive()) {
+            return;
+        }
         Programs.Result sent = Programs.run("sh", "-c", "kill -INT " + process.pid());
         if (sent.exitCode() != 0 || !process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);

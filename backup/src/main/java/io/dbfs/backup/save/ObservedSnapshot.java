@@ -1,5 +1,7 @@
 package io.dbfs.backup.save;
 
+import com.google.common.hash.BloomFilter;
+import com.google.common.hash.Funnels;
 import com.google.protobuf.ByteString;
 import io.dbfs.backup.restic.Cancellation;
 import io.dbfs.backup.restic.FilesUpload;
@@ -21,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -36,9 +37,12 @@ final class ObservedSnapshot extends ForwardingFileSystem {
 
     private static final long SLOW_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /** With more irregular inodes than this, the scan needs more requests, but not more memory. */
+    private static final int IRREGULAR_EXPECTED = 1_000_000;
+
     private final boolean isRoot;
     private final Cancellation cancellation;
-    private final Set<InodeId> irregular = ConcurrentHashMap.newKeySet();
+    private final BloomFilter<Long> irregular = BloomFilter.create(Funnels.longFunnel(), IRREGULAR_EXPECTED);
     private final Map<InodeId, String> failures = new ConcurrentHashMap<>();
     private final AtomicInteger slowFailures = new AtomicInteger();
     private volatile boolean hasPrivilegedXattrs;
@@ -49,9 +53,9 @@ final class ObservedSnapshot extends ForwardingFileSystem {
         this.cancellation = cancellation;
     }
 
-    /** Whether an inode has a link target that is not UTF-8, or extended attributes that are hidden from restic. */
-    boolean isIrregular(InodeId inode) {
-        return irregular.contains(inode);
+    /** Whether an inode may have a link target that is not UTF-8, or extended attributes that are hidden from restic. */
+    boolean mayBeIrregular(InodeId inode) {
+        return irregular.mightContain(inode.value());
     }
 
     Optional<String> failure(InodeId inode) {
@@ -77,7 +81,7 @@ final class ObservedSnapshot extends ForwardingFileSystem {
         List<byte[]> shown = new ArrayList<>();
         for (byte[] name : observe(inode, () -> super.listXattrs(caller, inode))) {
             if (hides(name)) {
-                irregular.add(inode);
+                irregular.put(inode.value());
             } else {
                 shown.add(name);
                 if (isPrivileged(name)) {
@@ -99,7 +103,7 @@ final class ObservedSnapshot extends ForwardingFileSystem {
         if (ByteString.copyFrom(target).isValidUtf8()) {
             return target;
         }
-        irregular.add(inode);
+        irregular.put(inode.value());
         // restic 0.14 replaces each invalid byte with three, and could not restore a target that has become too long.
         return Arrays.copyOf(target, Math.min(target.length, AbsolutePaths.BYTES_MAX / 3));
     }

@@ -94,12 +94,14 @@ final class SnapshotScan {
         }
         observed.failure(id).ifPresent(reason -> unreadable.put(path, reason));
         if (type == InodeType.REGULAR || type == InodeType.DIRECTORY) {
+            List<Manifest.Xattr> hidden =
+                    inode.getHasXattrs() && observed.mayBeIrregular(id) ? xattrs(id, observed::hides) : List.of();
             Manifest.Entry entry = new Manifest.Entry(
                     path,
                     inode.getFlags() == 0 ? null : inode.getFlags(),
                     policy(inode, parent),
                     null,
-                    observed.isIrregular(id) ? xattrs(id, observed::hides) : null,
+                    hidden.isEmpty() ? null : hidden,
                     null);
             return entry.isEmpty() ? Optional.empty() : Optional.of(entry);
         }
@@ -108,7 +110,9 @@ final class SnapshotScan {
         boolean isInexact = type == InodeType.SOCKET
                 || inode.getLinkCount() > 1
                 || inode.getHasXattrs()
-                || observed.isIrregular(id);
+                || (type == InodeType.SYMLINK
+                        && observed.mayBeIrregular(id)
+                        && !ByteString.copyFrom(tree.readLink(Caller.ROOT, id)).isValidUtf8());
         return isInexact
                 ? Optional.of(new Manifest.Entry(path, null, null, node(id, type), xattrs(id, name -> true), null))
                 : Optional.empty();
