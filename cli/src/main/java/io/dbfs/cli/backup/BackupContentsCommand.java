@@ -25,6 +25,9 @@ import picocli.CommandLine.Parameters;
         subcommands = BackupRestoreCommand.class,
         footer = "dbfs backup contents list offsite")
 public final class BackupContentsCommand extends BaseCommand {
+    /** The numbers of backups in an undamaged repository, as JSON. The component names are the format. */
+    private record Verified(long complete, long incomplete) {}
+
     /** A backup as JSON. The component names are the format. */
     private record Listed(
             String id, String time, String source, long files, long bytes, boolean complete, long unreadable) {
@@ -75,7 +78,8 @@ public final class BackupContentsCommand extends BaseCommand {
                 "Reads and decrypts the whole repository. Fails if it has no complete backup."
             },
             footer = "dbfs backup contents verify offsite")
-    void verify(@Mixin SystemFlags system, @Mixin RepositoryChoice choice) throws IOException {
+    void verify(@Mixin SystemFlags system, @Mixin RepositoryChoice choice, @Mixin Output.Document output)
+            throws IOException {
         try (Cancellation cancellation = Cancellation.onSignals()) {
             Repository repository = choice.open(system, cancellation);
             repository.checkAll();
@@ -87,8 +91,11 @@ public final class BackupContentsCommand extends BaseCommand {
                 throw CommandFailure.failed(
                         "the repository is undamaged, but has no complete content backup; create one with: dbfs backup run NAME");
             }
-            out().println("The repository is undamaged. Content backups: " + complete + " complete, "
-                    + (backups.size() - complete) + " incomplete.");
+            Verified verified = new Verified(complete, backups.size() - complete);
+            output.println(
+                    verified,
+                    "The repository is undamaged. Content backups: " + verified.complete() + " complete, "
+                            + verified.incomplete() + " incomplete.");
         }
     }
 

@@ -18,10 +18,14 @@ import io.dbfs.proto.BackupTarget;
 import io.dbfs.proto.Protection;
 import io.dbfs.proto.RepositorySecrets;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -37,6 +41,9 @@ import picocli.CommandLine.Parameters;
 public final class BackupTargetCommand extends BaseCommand {
     static final String NAME = "The name of the target.";
 
+    /** A new target as JSON, with the password if it was generated. The component names are the format. */
+    private record Added(BackupTargetView target, @Nullable String password) {}
+
     @Command(
             name = "add",
             description = {
@@ -50,6 +57,7 @@ public final class BackupTargetCommand extends BaseCommand {
             })
     void add(
             @Mixin SystemFlags system,
+            @Mixin Output.Document output,
             @Mixin TargetOptions options,
             @Mixin SecretOptions secrets,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name,
@@ -65,26 +73,35 @@ public final class BackupTargetCommand extends BaseCommand {
                 .setName(name)
                 .setRepository(RepositoryAccess.locate(repository))
                 .build());
+        AtomicReference<@Nullable String> unprinted = new AtomicReference<>();
         try (Cancellation cancellation = Cancellation.onSignals()) {
             new TargetSetup(system.admin(), cancellation)
-                    .add(target, secrets.applyTo(RepositorySecrets.getDefaultInstance()), this::printPassword);
+                    .add(
+                            target,
+                            secrets.applyTo(RepositorySecrets.getDefaultInstance()),
+                            output.isJson() ? unprinted::set : password -> printPassword(password, out()));
+            output.print(new Added(view(system.admin(), name), unprinted.get()), (added, out) -> {
+                print(added.target());
+                out.println((target.getIntervalSeconds() == 0 ? "" : "The first content backup starts within minutes. ")
+                        + "To back up now, run: " + Launcher.command() + " backup run " + name);
+            });
+        } catch (IOException | RuntimeException failure) {
+            Optional.ofNullable(unprinted.get()).ifPresent(password -> printPassword(password, err()));
+            throw failure;
         }
-        print(system.admin(), name);
-        out().println((target.getIntervalSeconds() == 0 ? "" : "The first content backup starts within minutes. ")
-                + "To back up now, run: " + Launcher.command() + " backup run " + name);
         if (system.admin().statusFromLeader().getProtection() == Protection.PROTECTION_OFF) {
             err().println(
                             "warning: this system has no TLS, so anyone who can reach it can read the password and the keys of this target");
         }
     }
 
-    private void printPassword(String password) {
-        out().println(
-                        "This is the password of the new repository. It is shown only once, and no backup can be restored without it.");
-        out().println("Store it away from the hosts of this system:");
-        out().println();
-        out().println("  " + password);
-        out().println();
+    private static void printPassword(String password, PrintWriter out) {
+        out.println(
+                "This is the password of the new repository. It is shown only once, and no backup can be restored without it.");
+        out.println("Store it away from the hosts of this system:");
+        out.println();
+        out.println("  " + password);
+        out.println();
     }
 
     @Command(
@@ -105,7 +122,7 @@ public final class BackupTargetCommand extends BaseCommand {
         try (Cancellation cancellation = Cancellation.onSignals()) {
             new TargetSetup(system.admin(), cancellation).change(target, secrets::applyTo);
         }
-        print(system.admin(), name);
+        print(view(system.admin(), name));
     }
 
     @Command(
@@ -144,9 +161,9 @@ public final class BackupTargetCommand extends BaseCommand {
         out().println("removed backup target " + name + "; its content backups stay in " + repository);
     }
 
-    private void print(AdminClient admin, String name) {
-        print(BackupTargetView.of(
-                admin.backupTargets().get(name), InstantSource.system().instant()));
+    private static BackupTargetView view(AdminClient admin, String name) {
+        return BackupTargetView.of(
+                admin.backupTargets().get(name), InstantSource.system().instant());
     }
 
     private void print(BackupTargetView target) {

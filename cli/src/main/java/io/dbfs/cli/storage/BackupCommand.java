@@ -65,10 +65,16 @@ final class BackupCommand extends BaseCommand {
             throws IOException {
         Duration keep = ArgumentChecks.duration(
                 "--keep-snapshot", keepSnapshot, Duration.ZERO, Duration.ofDays(3660), "0 to 3660d");
+        Runnable prepare = () -> {
+            warnIfTarget(system.admin(), backup);
+            takeSnapshot(system.admin(), keep);
+        };
         out().println(backup + ": "
-                + HostBackups.create(backup, system::admin, () -> takeSnapshot(system.admin(), keep), progress())
-                        .text());
-        if (system.admin().status().getBackupTargetsList().stream()
+                + HostBackups.create(backup, system::admin, prepare, progress()).text());
+    }
+
+    private void warnIfTarget(AdminClient admin, Path backup) {
+        if (admin.status().getBackupTargetsList().stream()
                 .anyMatch(status -> status.getTarget().getName().equals(backup.toString()))) {
             err().println("warning: this is a metadata backup in " + backup.toAbsolutePath()
                     + "; for a content backup to the target of this name, run: dbfs backup run " + backup);

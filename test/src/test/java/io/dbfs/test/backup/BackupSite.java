@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs the commands of content backups on one system. Those that mount are processes of their own, and their arguments have no spaces. */
-record BackupSite(Deployment system, Path scratch) {
+public record BackupSite(Deployment system, Path scratch) {
     private static final Path TREE =
             Path.of("../scripts/lib/backup_tree.py").toAbsolutePath().normalize();
 
@@ -51,7 +51,7 @@ record BackupSite(Deployment system, Path scratch) {
                 : system.dbfs(command.split(" ", -1));
     }
 
-    String dbfs(String command) throws IOException {
+    public String dbfs(String command) throws IOException {
         Result result = attempt(command);
         assertEquals(0, result.status(), () -> command + ": " + result);
         return result.out();
@@ -62,7 +62,7 @@ record BackupSite(Deployment system, Path scratch) {
     }
 
     /** Runs a command that must fail with one line, after any warnings, and returns all that it has printed there. */
-    String fails(String command, String message) throws IOException {
+    public String fails(String command, String message) throws IOException {
         return assertFailure(attempt(command), message);
     }
 
@@ -76,7 +76,7 @@ record BackupSite(Deployment system, Path scratch) {
     }
 
     /** Adds a target whose repository is the directory of the same name, with the password in the file "password". */
-    void addTarget(String name, String options) throws IOException {
+    public void addTarget(String name, String options) throws IOException {
         Files.writeString(scratch.resolve("password"), "correct horse\n");
         dbfs(("backup target add " + name + " ./" + name + " --password-file password " + options).strip());
     }

@@ -2,6 +2,7 @@ package io.dbfs.test.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.security.Credentials;
@@ -13,6 +14,7 @@ import io.dbfs.test.harness.MetricsClient;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import io.dbfs.test.harness.SmallDisks;
+import io.dbfs.test.posix.libc.LibC;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,7 +194,12 @@ final class ContentBackupFailuresIT {
         site.fails("backup run broken", "the password is wrong");
         assertNothingIsLeft("broken");
         site.dbfs("backup target set broken --password-file changed");
-        site.dbfs("backup contents verify broken");
+        assertEquals(
+                1,
+                site.json("backup contents verify broken")
+                        .getAsJsonObject()
+                        .get("complete")
+                        .getAsInt());
 
         Shell.run(
                 scratch,
@@ -203,8 +210,14 @@ final class ContentBackupFailuresIT {
         site.onMount("echo intact > broken/other");
         site.fails("backup run broken --compare", "it is damaged");
         site.fails("backup run broken", "it is damaged");
-        String output = site.fails(
-                "backup contents restore broken --path /broken --to /rest --ignore-errors", "missing or damaged");
+        String salvage = "backup contents restore broken --path /broken --to /rest --ignore-errors";
+        if (LibC.isRoot()) {
+            // The flag stops the first attempt after restic has finished.
+            site.onMount("mkdir rest; chattr +a rest");
+            assertNotEquals(0, site.attempt(salvage).status());
+            site.onMount("test -L rest/.dbfs-restore-*/complete; chattr -a rest");
+        }
+        String output = site.fails(salvage, "missing or damaged");
         assertTrue(output.contains("damaged or missing: /broken/first"), output);
         assertEquals("intact\n", site.onMount("cat rest/other"));
     }
