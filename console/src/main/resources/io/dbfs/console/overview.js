@@ -14,6 +14,7 @@ export function open(page, tools) {
   const servers = table("Supernode processes", ["Supernode", "Role", "State", "Version"]);
   const backups = table("Content backups", ["Target", "Repository", "Last good backup", "State"],
     "File contents have no backup. Set one up with: dbfs backup target add");
+  backups.box.classList.add("backups");
   const space = element("p", { className: "space" });
   const snapshots = element("a", { href: "#snapshots" });
   page.append(verdict, findings);

@@ -3,18 +3,21 @@ package io.dbfs.test.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonParser;
+import io.dbfs.test.backup.BackupSite;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The console's login, and its pages for monitoring and administration. */
 @Tag("browser")
@@ -154,6 +157,27 @@ final class ConsoleBrowserIT extends BrowserFixture {
                 }, () => true))""");
         assertNotClipped("main", "events", 1366, 1024);
         assertEquals(List.of(), browser.takeProblems());
+    }
+
+    @Test
+    void theOverviewShowsTheLastContentBackupAndALaterFailure(@TempDir Path scratch) throws IOException {
+        browser.awaitText("File contents have no backup");
+        BackupSite site = new BackupSite(system, scratch);
+        site.addTarget("vault", "--path /projects");
+        try {
+            String cells =
+                    "[...document.querySelectorAll('tr')].find((row) => row.innerText.startsWith('vault'))?.children";
+            browser.await(cells + "[2].innerText === 'none'");
+            site.dbfs("backup run vault");
+            Files.move(scratch.resolve("vault"), scratch.resolve("away"));
+            site.fails("backup run vault", "there is no repository");
+            browser.await(cells + "[3].innerText.includes('there is no repository')");
+            browser.await(cells + "[2].innerText.endsWith(' ago')");
+            assertNotClipped("main", "overview-backups", 1366, 1024);
+            assertEquals(List.of(), browser.takeProblems());
+        } finally {
+            site.dbfs("backup target remove vault --yes");
+        }
     }
 
     @Test
