@@ -72,7 +72,8 @@ def create_projects() -> None:
 def create_odd() -> None:
     os.symlink(b"\xff%ff", b"odd/link\xfe")
     os.symlink(b"\xe9" * 4000, "odd/long")
-    os.symlink("target", "odd/tagged")
+    write(b"odd/a-target", 1)
+    os.symlink("a-target", "odd/tagged")
     os.setxattr("odd/tagged", "trusted.note", b"on a link", follow_symlinks=False)
     os.mknod("odd/socket", stat.S_IFSOCK | 0o751)
     os.chown("odd/socket", 1001, 1002)

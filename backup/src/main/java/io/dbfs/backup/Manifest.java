@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.text.ByteText;
 import java.io.IOException;
@@ -74,7 +75,11 @@ public record Manifest(Path file) {
             long gid,
             long device,
             long mtimeNanos,
-            @Nullable String target) {}
+            @Nullable String target) {
+        public boolean isSocket() {
+            return (mode & ~07777) == InodeType.SOCKET.formatBits();
+        }
+    }
 
     /** An extended attribute. */
     public record Xattr(String name, String base64) {

@@ -16,6 +16,7 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
 import io.dbfs.common.Progress;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.fuse.Mount;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 
 /** Restores a content backup, or one path of it, into a running system. Nothing is overwritten. Used once. */
 public final class RestoreJob {
@@ -82,11 +82,18 @@ public final class RestoreJob {
         try (WorkDirectory work = WorkDirectory.acquire();
                 FileClient client = FileClient.connect(supernodes, work)) {
             Inodes inodes = new Inodes(client.files());
-            requireParent(inodes);
+            // Only a restore in place can take missing parent directories from the backup.
+            if (!paths.isInPlace() && !hasParent(inodes)) {
+                throw CommandFailure.failed("--to: " + Quoting.name(parent())
+                        + " is not a directory in DBFS; create it there, or use restic to restore to a local disk");
+            }
             repository.fetchManifest(backup, work.manifest());
             Manifest manifest = new Manifest(work.manifest());
             SystemSettings settings = manifest.settings();
-            manifest.forEach(this::reportIfMissing);
+            manifest.forEach(entry -> {
+                reportIfMissing(entry);
+                requireParentOfSocket(entry, inodes);
+            });
             try (Staging staging = Staging.open(inodes, Selection.names(paths.destination()))) {
                 if (staging.completion().isEmpty()) {
                     stage(staging, client, work);
@@ -127,15 +134,23 @@ public final class RestoreJob {
         return Staging.hash(backup.filesId() + paths.source());
     }
 
-    /** Only a restore in place can take missing parent directories from the backup. */
-    private void requireParent(Inodes inodes) {
-        String parent = paths.destination().substring(0, paths.destination().lastIndexOf('/'));
-        if (!paths.isInPlace()
-                && inodes.find(InodeId.ROOT, Selection.names(parent))
-                        .filter(FileClient::isDirectory)
-                        .isEmpty()) {
-            throw CommandFailure.failed("--to: " + Quoting.name(parent)
-                    + " is not a directory in DBFS; create it there, or use restic to restore to a local disk");
+    private String parent() {
+        return paths.destination().substring(0, paths.destination().lastIndexOf('/'));
+    }
+
+    private boolean hasParent(Inodes inodes) {
+        return inodes.find(InodeId.ROOT, Selection.names(parent()))
+                .filter(FileClient::isDirectory)
+                .isPresent();
+    }
+
+    /** restic stores no sockets, so it would not restore the directories above one that is selected alone. */
+    private void requireParentOfSocket(Manifest.Entry entry, Inodes inodes) {
+        Manifest.Node node = entry.node();
+        if (node != null && node.isSocket() && entry.path().equals(paths.source()) && !hasParent(inodes)) {
+            throw CommandFailure.failed(
+                    "--path: a socket can only be restored into an existing directory; restore or create "
+                            + Quoting.name(parent()));
         }
     }
 
@@ -192,7 +207,10 @@ public final class RestoreJob {
         }
         LongSummaryStatistics sizes = FileClient.isDirectory(top.get())
                 ? inodes.measure(top.get())
-                : LongStream.of(top.get().sizeBytes()).summaryStatistics();
+                : top.stream()
+                        .filter(file -> file.type() == InodeType.REGULAR)
+                        .mapToLong(Attributes::sizeBytes)
+                        .summaryStatistics();
         Catalog.Totals expected = backup.totals();
         if (paths.source().equals("/")
                 && expected.isComplete()

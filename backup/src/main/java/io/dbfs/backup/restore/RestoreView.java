@@ -15,6 +15,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.host.CommandError;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -138,6 +139,25 @@ final class RestoreView extends ForwardingFileSystem {
             attributes.await(inode);
             super.setXattr(caller, inode, name, value, mode);
         });
+    }
+
+    @Override
+    public void removeXattr(Caller caller, InodeId inode, byte[] name) {
+        change(() -> attributes.await(inode));
+        // The kernel and restic also try to remove attributes that do not exist.
+        if (listXattrs(caller, inode).stream().noneMatch(existing -> Arrays.equals(existing, name))) {
+            throw new FsException(Errno.ENODATA);
+        }
+        change(() -> super.removeXattr(caller, inode, name));
+    }
+
+    /**
+     * No symbolic link can be followed. restic 0.14 would set the extended attributes of a link on its target, which may be a file of this
+     * host. It ignores this error, and {@link Repairs} sets them on the link.
+     */
+    @Override
+    public byte[] readLink(Caller caller, InodeId inode) {
+        throw new FsException(Errno.EOPNOTSUPP);
     }
 
     @Override
