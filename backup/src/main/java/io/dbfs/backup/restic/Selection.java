@@ -39,10 +39,15 @@ public final class Selection {
 
     /** Returns an absolute path without repeated or final slashes. */
     public static String normalize(String path) {
+        return normalize("invalid path", path);
+    }
+
+    /** Normalizes the value of an option, which an error names. */
+    public static String normalize(String option, String path) {
         List<String> names = names(path);
         if (!path.startsWith("/") || names.contains("..")) {
-            throw CommandFailure.usage(Quoting.name(path)
-                    + ": invalid path (expected: an absolute path in DBFS without \"..\", such as /projects)");
+            throw CommandFailure.usage(option + ": " + Quoting.name(path)
+                    + " (expected: an absolute path in DBFS without \"..\", such as /projects)");
         }
         return "/" + String.join("/", names);
     }

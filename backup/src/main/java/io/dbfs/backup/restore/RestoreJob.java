@@ -115,7 +115,7 @@ public final class RestoreJob {
                         paths.destination(),
                         done.files(),
                         done.bytes(),
-                        missing + errors,
+                        missing + Math.max(errors, done.errors()),
                         skippedSettings);
             }
         }
@@ -226,7 +226,7 @@ public final class RestoreJob {
         staging.complete(
                 tree,
                 new Staging.Completion(
-                        origin(), sizes.getCount(), sizes.getSum(), top.get().mtimeNanos()));
+                        origin(), sizes.getCount(), sizes.getSum(), top.get().mtimeNanos(), errors));
     }
 
     private void assemble(Staging staging, InodeId tree, PolicyRestore policies, FileClient client, WorkDirectory work)

@@ -6,8 +6,8 @@ import java.util.Optional;
 /** A path in a backup, and the path that it gets in the system. */
 public record RestorePaths(String source, String destination) {
     public RestorePaths {
-        source = Selection.normalize(source);
-        destination = Selection.normalize(destination);
+        source = Selection.normalize("--path", source);
+        destination = Selection.normalize("--to", destination);
     }
 
     /** Whether the whole system is restored, including the settings that belong to no directory. */

@@ -143,12 +143,19 @@ final class RestoreView extends ForwardingFileSystem {
 
     @Override
     public void removeXattr(Caller caller, InodeId inode, byte[] name) {
+        requireXattr(caller, inode, name);
         change(() -> attributes.await(inode));
-        // The kernel and restic also try to remove attributes that do not exist.
-        if (listXattrs(caller, inode).stream().noneMatch(existing -> Arrays.equals(existing, name))) {
+        // A change of the owner may have removed it.
+        requireXattr(caller, inode, name);
+        change(() -> super.removeXattr(caller, inode, name));
+    }
+
+    /** The kernel and restic also try to remove attributes that do not exist, which does not cancel the restore. */
+    private void requireXattr(Caller caller, InodeId inode, byte[] name) {
+        if (changeAndGet(() -> listXattrs(caller, inode)).stream()
+                .noneMatch(existing -> Arrays.equals(existing, name))) {
             throw new FsException(Errno.ENODATA);
         }
-        change(() -> super.removeXattr(caller, inode, name));
     }
 
     /**

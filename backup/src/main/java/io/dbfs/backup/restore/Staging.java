@@ -51,8 +51,9 @@ final class Staging implements AutoCloseable {
      *
      * @param origin identifies the backup and the path in it
      * @param mtimeNanos the time of the restored directory before its entries were moved
+     * @param errors the number of ignored errors, whose table an interrupted removal may have deleted
      */
-    record Completion(String origin, long files, long bytes, long mtimeNanos) {}
+    record Completion(String origin, long files, long bytes, long mtimeNanos, long errors) {}
 
     private Staging(Inodes inodes, List<String> destination, int depth) {
         this.inodes = inodes;

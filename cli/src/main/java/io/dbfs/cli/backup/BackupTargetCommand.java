@@ -1,6 +1,5 @@
 package io.dbfs.cli.backup;
 
-import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.status.BackupTargetView;
 import io.dbfs.backup.restic.Cancellation;
 import io.dbfs.backup.restic.RepositoryAccess;
@@ -15,6 +14,7 @@ import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.Launcher;
 import io.dbfs.proto.BackupTarget;
+import io.dbfs.proto.BackupTargetStatus;
 import io.dbfs.proto.Protection;
 import io.dbfs.proto.RepositorySecrets;
 import java.io.IOException;
@@ -73,6 +73,7 @@ public final class BackupTargetCommand extends BaseCommand {
                 .setName(name)
                 .setRepository(RepositoryAccess.locate(repository))
                 .build());
+        Protection protection = system.admin().statusFromLeader().getProtection();
         AtomicReference<@Nullable String> unprinted = new AtomicReference<>();
         try (Cancellation cancellation = Cancellation.onSignals()) {
             new TargetSetup(system.admin(), cancellation)
@@ -80,16 +81,19 @@ public final class BackupTargetCommand extends BaseCommand {
                             target,
                             secrets.applyTo(RepositorySecrets.getDefaultInstance()),
                             output.isJson() ? unprinted::set : password -> printPassword(password, out()));
-            output.print(new Added(view(system.admin(), name), unprinted.get()), (added, out) -> {
-                print(added.target());
-                out.println((target.getIntervalSeconds() == 0 ? "" : "The first content backup starts within minutes. ")
-                        + "To back up now, run: " + Launcher.command() + " backup run " + name);
-            });
+            output.print(
+                    new Added(view(BackupTargetStatus.getDefaultInstance(), target), unprinted.get()), (added, out) -> {
+                        print(added.target());
+                        out.println((target.getIntervalSeconds() == 0
+                                        ? ""
+                                        : "The first content backup starts within minutes. ")
+                                + "To back up now, run: " + Launcher.command() + " backup run " + name);
+                    });
         } catch (IOException | RuntimeException failure) {
             Optional.ofNullable(unprinted.get()).ifPresent(password -> printPassword(password, err()));
             throw failure;
         }
-        if (system.admin().statusFromLeader().getProtection() == Protection.PROTECTION_OFF) {
+        if (protection == Protection.PROTECTION_OFF) {
             err().println(
                             "warning: this system has no TLS, so anyone who can reach it can read the password and the keys of this target");
         }
@@ -117,12 +121,12 @@ public final class BackupTargetCommand extends BaseCommand {
             @Mixin SecretOptions secrets,
             @Parameters(paramLabel = "NAME", description = NAME) String name)
             throws IOException {
-        BackupTarget target =
-                options.applyTo(system.admin().backupTargets().get(name).getTarget());
+        BackupTargetStatus before = system.admin().backupTargets().get(name);
+        BackupTarget target = options.applyTo(before.getTarget());
         try (Cancellation cancellation = Cancellation.onSignals()) {
             new TargetSetup(system.admin(), cancellation).change(target, secrets::applyTo);
         }
-        print(view(system.admin(), name));
+        print(view(before, target));
     }
 
     @Command(
@@ -161,9 +165,11 @@ public final class BackupTargetCommand extends BaseCommand {
         out().println("removed backup target " + name + "; its content backups stay in " + repository);
     }
 
-    private static BackupTargetView view(AdminClient admin, String name) {
+    /** Sends no request, so that an outage cannot fail a command that has already succeeded. */
+    private static BackupTargetView view(BackupTargetStatus before, BackupTarget changed) {
         return BackupTargetView.of(
-                admin.backupTargets().get(name), InstantSource.system().instant());
+                before.toBuilder().setTarget(changed).build(),
+                InstantSource.system().instant());
     }
 
     private void print(BackupTargetView target) {

@@ -88,7 +88,9 @@ final class TargetOptions {
         BackupTarget.Builder target = current.toBuilder().setRetention(retention(current.getRetention()));
         if (paths != null) {
             target.clearPaths()
-                    .addAllPaths(paths.stream().map(Selection::normalize).toList());
+                    .addAllPaths(paths.stream()
+                            .map(path -> Selection.normalize("--path", path))
+                            .toList());
         }
         if (excludes != null) {
             target.clearExcludes()

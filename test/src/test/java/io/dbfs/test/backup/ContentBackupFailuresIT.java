@@ -220,6 +220,14 @@ final class ContentBackupFailuresIT {
         String output = site.fails(salvage, "missing or damaged");
         assertTrue(output.contains("damaged or missing: /broken/first"), output);
         assertEquals("intact\n", site.onMount("cat rest/other"));
+        if (LibC.isRoot()) {
+            // A command that is killed while it removes its staging directory may leave only the record of completion.
+            String resumed = salvage.replace("/rest ", "/resumed ");
+            site.onMount("mkdir resumed; chattr +a resumed");
+            assertNotEquals(0, site.attempt(resumed).status());
+            site.onMount("rm -r resumed/.dbfs-restore-*/errors; chattr -a resumed");
+            site.fails(resumed, "missing or damaged");
+        }
     }
 
     @Test

@@ -141,6 +141,7 @@ final class ContentRestoreIT {
             site.dbfs(RESTORE + " --path /projects/size-100000 --to /shared/old --backup " + first);
             site.dbfs(RESTORE + " --path /projects/deep/er/[a]*?\\ --to /shared/glob");
             site.fails(RESTORE + " --path /odd/socket", "restore or create /odd");
+            site.fails(RESTORE + " --path /projects --to copy", "--to: copy");
             site.dbfs(RESTORE + " --path /odd/socket --to /shared/socket");
             site.fails(RESTORE + " --path /projects/size-1 --to /shared/old", "/shared/old already exists");
             site.fails(RESTORE + " --path /projects/typo --to /shared/new", "is not in backup");
