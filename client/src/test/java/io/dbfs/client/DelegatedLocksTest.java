@@ -184,6 +184,28 @@ final class DelegatedLocksTest extends LocksTest {
     }
 
     @Test
+    void anUnlockThatWaitedForAnOutageBlocksNoOtherMountAfterwards() {
+        InstantTimeouts outage = new InstantTimeouts();
+        TestMount mount = system.leasingMount(outage);
+        // In a single round, the periodic retry of the release could come in time by chance.
+        for (int round = 0; round < 20; round++) {
+            Fd theirs = two.create("round" + round);
+            two.fsync(theirs);
+            Fd fd = mount.open("round" + round, TestMount.READ_WRITE);
+            take(mount, fd, BYTE);
+            outage.loseRequests("Contents/Execute");
+            mount.write(fd, 0, "late");
+            TestMount.assertErrno(Errno.EIO, () -> mount.fsync(fd));
+            mount.fileSystem.unlock(owner(fd, 1), BYTE);
+            outage.end();
+            mount.fsync(fd);
+
+            take(two, theirs, BYTE);
+            assertEquals("late", two.text(theirs));
+        }
+    }
+
+    @Test
     void aNewMirrorEndsADelegationThatIsInUse() throws IOException {
         lockAndUnlock(one, first);
         MemoryCluster mirror = system.startMirror(false);

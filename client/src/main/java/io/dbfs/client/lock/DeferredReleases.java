@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +63,7 @@ final class DeferredReleases {
         if (!isEmpty() && !started.getAndSet(true)) {
             background.execute(() -> {
                 try {
-                    sendReady();
+                    sendReady(release -> true);
                 } finally {
                     started.set(false);
                 }
@@ -70,11 +71,23 @@ final class DeferredReleases {
         }
     }
 
+    /** Sends the releases of a file whose data is committed, and then runs {@code next}. If there are any, another thread does both. */
+    void sendReadyBefore(InodeId inode, Runnable next) {
+        if (firstOf(inode).isEmpty()) {
+            next.run();
+            return;
+        }
+        background.execute(() -> {
+            sendReady(release -> release.inode().equals(inode));
+            next.run();
+        });
+    }
+
     /** Sends the releases whose data is committed, up to the first timeout. */
-    private void sendReady() {
+    private void sendReady(Predicate<Release> filter) {
         for (Release release : releases) {
             try {
-                if (release.backlog().isDone()) {
+                if (filter.test(release) && release.backlog().isDone()) {
                     send(release);
                 }
             } catch (FsException e) {

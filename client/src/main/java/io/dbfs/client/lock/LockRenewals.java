@@ -123,9 +123,13 @@ final class LockRenewals implements LockRenewer.Work {
         }
     }
 
-    /** Answers a cluster that asks, because of another mount's request, whether locks of this mount belong to closed files. */
+    /** Answers a cluster that asks, because of another mount's request, whether locks of this mount are no longer needed. */
     private void settle(LockEvents.Inquiry inquiry) {
         settle.accept(inquiry.inode());
+        deferred.sendReadyBefore(inquiry.inode(), () -> confirm(inquiry));
+    }
+
+    private void confirm(LockEvents.Inquiry inquiry) {
         try {
             client.settled(ledger.holder(), inquiry.id());
         } catch (FsException e) {
