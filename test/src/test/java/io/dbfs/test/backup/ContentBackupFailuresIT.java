@@ -222,11 +222,11 @@ final class ContentBackupFailuresIT {
         assertEquals("intact\n", site.onMount("cat rest/other"));
         if (LibC.isRoot()) {
             // A command that is killed while it removes its staging directory may leave only the record of completion.
-            String resumed = salvage.replace("/rest ", "/resumed ");
-            site.onMount("mkdir resumed; chattr +a resumed");
-            assertNotEquals(0, site.attempt(resumed).status());
-            site.onMount("rm -r resumed/.dbfs-restore-*/errors; chattr -a resumed");
-            site.fails(resumed, "missing or damaged");
+            String remainder = salvage.replace("/rest ", "/remainder ");
+            site.onMount("mkdir remainder; chattr +a remainder");
+            assertNotEquals(0, site.attempt(remainder).status());
+            site.onMount("rm -r remainder/.dbfs-restore-*/errors; chattr -a remainder");
+            site.fails(remainder, "missing or damaged");
         }
     }
 
