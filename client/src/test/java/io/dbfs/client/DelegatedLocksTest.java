@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repeats the tests of locks with mounts that obtain delegations, and tests what is special about those. */
 final class DelegatedLocksTest extends LocksTest {
@@ -183,8 +185,9 @@ final class DelegatedLocksTest extends LocksTest {
         }
     }
 
-    @Test
-    void anUnlockThatWaitedForAnOutageBlocksNoOtherMountAfterwards() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnlockThatWaitedForAnOutageBlocksNobodyAfterwards(boolean testsOnTheSameMount) {
         InstantTimeouts outage = new InstantTimeouts();
         TestMount mount = system.leasingMount(outage);
         // In a single round, the periodic retry of the release could come in time by chance.
@@ -200,6 +203,9 @@ final class DelegatedLocksTest extends LocksTest {
             outage.end();
             mount.fsync(fd);
 
+            if (testsOnTheSameMount) {
+                assertEquals(Optional.empty(), mount.fileSystem.testLock(owner(fd, 2), BYTE));
+            }
             take(two, theirs, BYTE);
             assertEquals("late", two.text(theirs));
         }

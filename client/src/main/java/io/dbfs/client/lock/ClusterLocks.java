@@ -232,6 +232,7 @@ final class ClusterLocks {
 
     /** Returns the first lock that conflicts with a request. */
     Optional<Lock> test(Owner owner, Lock lock) {
+        deferred.sendReadyFor(owner.inode());
         return afterRecall(
                         () -> delegations.test(owner, lock),
                         reply -> reply.filter(LockConflict::undecided).isPresent())

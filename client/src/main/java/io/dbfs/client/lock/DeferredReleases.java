@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -19,12 +20,14 @@ import org.slf4j.LoggerFactory;
  */
 final class DeferredReleases {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredReleases.class);
+    private static final int QUEUED_INQUIRIES_MAX = 64;
 
     private final LockTimeouts timeouts;
     private final Executor background;
     private final AtomicBoolean started = new AtomicBoolean();
     private final Queue<Release> releases = new ConcurrentLinkedQueue<>();
     private final ReentrantLock sending = new ReentrantLock();
+    private final Semaphore queuedInquiries = new Semaphore(QUEUED_INQUIRIES_MAX);
 
     private record Release(InodeId inode, Future<?> backlog, Runnable request) {}
 
@@ -71,14 +74,23 @@ final class DeferredReleases {
         }
     }
 
-    /** Sends the releases of a file whose data is committed, and then runs {@code next}. If there are any, another thread does both. */
+    /** Sends the releases of a file whose data is committed. */
+    void sendReadyFor(InodeId inode) {
+        sendReady(release -> release.inode().equals(inode));
+    }
+
+    /**
+     * Runs {@link #sendReadyFor} and then {@code next}, on another thread if the file has releases. If too many such calls are waiting
+     * for a thread, it only runs {@code next}.
+     */
     void sendReadyBefore(InodeId inode, Runnable next) {
-        if (firstOf(inode).isEmpty()) {
+        if (firstOf(inode).isEmpty() || !queuedInquiries.tryAcquire()) {
             next.run();
             return;
         }
         background.execute(() -> {
-            sendReady(release -> release.inode().equals(inode));
+            queuedInquiries.release();
+            sendReadyFor(inode);
             next.run();
         });
     }
