@@ -230,6 +230,8 @@ class Client:
         attempts = _Attempts(self)
         # Whether a call of this upload has failed, and its gateway may not know.
         own = False
+        # Whether a gateway has refused a call of this upload, and may still be storing the data that it had accepted.
+        refused: bool = False
         sent = False
         busy = 0
         verified = at is not None
@@ -241,7 +243,7 @@ class Client:
                     before = transfer.committed_bytes
                     transfer = self._stubs[gateway].ResumeTransfer(request, metadata=self._metadata, timeout=self._timeout)
                     at = gateway
-                    own = False
+                    own = refused = False
                     if transfer.committed_bytes > before:
                         attempts.progressed()
                 if not verified:
@@ -259,7 +261,10 @@ class Client:
                 if reason == "EBUSY" and busy < _BUSY_MAX:
                     busy += 1
                     time.sleep(_PAUSE_SECONDS)
+                elif reason == "EBUSY" and refused:
+                    refused, busy, at, own = False, 0, None, True
                 elif _retry_seconds(failure):
+                    refused, busy = refused or at == gateway, 0
                     attempts.failed(gateway, failure)
                 # ESTALE: another client has taken the transfer over, and keeps it, or the gateway was restarted. ESPIPE: bytes arrived that
                 # had no reply.

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.files.BeginTransferRequest;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
+import io.dbfs.files.ResumeTransferRequest;
 import io.dbfs.files.StatRequest;
 import io.dbfs.files.TagChange;
+import io.dbfs.files.Transfer;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.files.UploadMessage;
 import io.dbfs.files.WriteRange;
 import io.dbfs.rpc.Overload;
 import io.dbfs.rpc.RpcServer;
@@ -23,6 +27,7 @@ import io.dbfs.services.file.Transfers;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
@@ -181,5 +186,62 @@ final class UserLimitsTest extends GatewaySystem {
         }
 
         assertEquals(2, attempts.get());
+    }
+
+    @Test
+    void aRefusedUploadTakesItsTransferOverFromItsOwnUnfinishedCall() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        AtomicInteger takeovers = new AtomicInteger();
+        Transfer transfer = Transfer.newBuilder().setId("id").build();
+        FilesGrpc.FilesImplBase slowToClose = new FilesGrpc.FilesImplBase() {
+            @Override
+            public void beginTransfer(BeginTransferRequest request, StreamObserver<Transfer> client) {
+                client.onNext(transfer);
+                client.onCompleted();
+            }
+
+            @Override
+            public void resumeTransfer(ResumeTransferRequest request, StreamObserver<Transfer> client) {
+                takeovers.addAndGet(request.getOwn() ? 1 : 0);
+                client.onNext(transfer);
+                client.onCompleted();
+            }
+
+            @Override
+            public StreamObserver<UploadMessage> upload(StreamObserver<FileInfo> client) {
+                if (calls.incrementAndGet() == 1) {
+                    client.onError(Overload.refusal("busy"));
+                } else if (takeovers.get() == 0) {
+                    Metadata trailers = new Metadata();
+                    trailers.put(Overload.REASON, "EBUSY");
+                    client.onError(Status.FAILED_PRECONDITION.asRuntimeException(trailers));
+                } else {
+                    client.onNext(FileInfo.getDefaultInstance());
+                    client.onCompleted();
+                }
+                return new StreamObserver<>() {
+                    @Override
+                    public void onNext(UploadMessage message) {}
+
+                    @Override
+                    public void onError(Throwable failure) {}
+
+                    @Override
+                    public void onCompleted() {}
+                };
+            }
+        };
+        try (RpcServer server = RpcServer.start("127.0.0.1:0", List.of(slowToClose.bindService()), Runnable::run);
+                FilesClient client =
+                        new FilesClient(List.of("127.0.0.1:" + server.port()), ALICE, Duration.ofMinutes(1))) {
+            assertEquals(
+                    FileInfo.getDefaultInstance(),
+                    client.upload(
+                            offset -> new ByteArrayInputStream(new byte[1]),
+                            destination("/f").build(),
+                            copied -> {}));
+        }
+
+        assertEquals(1, takeovers.get());
     }
 }

@@ -33,6 +33,9 @@ final class Uploader {
     /** A call of this upload has failed, and its gateway may not know. */
     private boolean own;
 
+    /** A gateway has refused a call of this upload, and may still be storing the data that it had accepted. */
+    private boolean refused;
+
     private int busy;
 
     /** @param at the gateway that has begun the transfer; empty if it is to be resumed */
@@ -172,10 +175,13 @@ final class Uploader {
         transfer = now;
         at = gateway;
         own = false;
+        refused = false;
     }
 
     private void prepareNext(String gateway, StatusRuntimeException failure) {
         if (Overload.retryMillis(failure).isPresent()) {
+            refused |= at.equals(gateway);
+            busy = 0;
             // The transfer stays at this gateway if there is no other.
             attempts.failed(gateway, failure);
             return;
@@ -183,6 +189,13 @@ final class Uploader {
         String reason = Attempts.reason(failure);
         if (reason.equals("EBUSY") && ++busy < BUSY_MAX) {
             gateways.pause(Gateways.PAUSE_MILLIS);
+            return;
+        }
+        if (reason.equals("EBUSY") && refused) {
+            refused = false;
+            busy = 0;
+            at = "";
+            own = true;
             return;
         }
         boolean lost = Attempts.isLost(failure);
