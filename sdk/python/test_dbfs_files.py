@@ -168,16 +168,50 @@ class _Overloaded(dbfs_files._grpc.FilesServicer):
         return dbfs_files._pb.FileInfo()
 
 
+class _StillClosing(dbfs_files._grpc.FilesServicer):
+    """Refuses the first upload, whose call then occupies the transfer until its client takes it back."""
+
+    def __init__(self):
+        self.state = "new"
+
+    def BeginTransfer(self, request, context):
+        return dbfs_files._pb.Transfer(id="1")
+
+    def ResumeTransfer(self, request, context):
+        if request.own:
+            self.state = "resumed"
+        return dbfs_files._pb.Transfer(id="1")
+
+    def Upload(self, messages, context):
+        context.send_initial_metadata(())
+        list(messages)
+        if self.state == "new":
+            self.state = "busy"
+            context.set_trailing_metadata((("dbfs-reason", "EAGAIN"), ("dbfs-retry-millis", "10")))
+            context.abort(grpc.StatusCode.RESOURCE_EXHAUSTED, "overloaded")
+        if self.state == "busy":
+            context.set_trailing_metadata((("dbfs-reason", "EBUSY"),))
+            context.abort(grpc.StatusCode.FAILED_PRECONDITION, "busy")
+        return dbfs_files._pb.FileInfo(inode=7)
+
+
 class OverloadTest(unittest.TestCase):
-    def test_an_append_that_was_refused_with_a_retry_hint_is_repeated(self):
-        gateway = _Overloaded()
+    def connect(self, gateway):
         server = grpc.server(futures.ThreadPoolExecutor(1))
         dbfs_files._grpc.add_FilesServicer_to_server(gateway, server)
         port = server.add_insecure_port("127.0.0.1:0")
         server.start()
         self.addCleanup(server.stop, None)
+        return dbfs_files.Client([f"127.0.0.1:{port}"], "1000:100", timeout=60)
 
-        with dbfs_files.Client([f"127.0.0.1:{port}"], "1000:100", timeout=60) as files:
+    def test_a_refused_upload_takes_its_transfer_back(self):
+        with self.connect(_StillClosing()) as files:
+            self.assertEqual(7, files.upload("/f", b"a").inode)
+
+    def test_an_append_that_was_refused_with_a_retry_hint_is_repeated(self):
+        gateway = _Overloaded()
+
+        with self.connect(gateway) as files:
             files.update("/f", append=b"a")
 
         self.assertEqual(2, gateway.updates)
