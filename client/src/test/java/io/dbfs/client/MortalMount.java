@@ -34,12 +34,12 @@ final class MortalMount implements AutoCloseable {
     final InstantTimeouts outage = new InstantTimeouts();
     final SilentNode silent = new SilentNode();
     private final RpcCounter counter = new RpcCounter();
-    private final BackgroundCalls background = new BackgroundCalls();
+    private final ForegroundCalls foreground = new ForegroundCalls();
     private LostReplies refusals = new LostReplies();
     private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
-    private Channels channels = new Channels(network, outage, refusals, silent, counter, background);
+    private Channels channels = new Channels(network, outage, refusals, silent, counter, foreground);
     private volatile TestMount daemon;
 
     /** Closing the channels is not enough, because they connect again. */
@@ -74,7 +74,7 @@ final class MortalMount implements AutoCloseable {
         Optional<Restarts> restarts = Optional.of(new Restarts(0, 0, Optional.empty()));
         DbfsFileSystem fileSystem =
                 DbfsFileSystem.connect(config, channels, HeapBudget.ofProcess(), store, restarts, leaseClock);
-        return new TestMount(fileSystem, leaseClock, counter, background, channels.wire());
+        return new TestMount(fileSystem, leaseClock, counter, foreground, channels.wire());
     }
 
     TestMount daemon() {
@@ -144,7 +144,7 @@ final class MortalMount implements AutoCloseable {
 
     private void takeOver() {
         network = new Network();
-        channels = new Channels(network, outage, refusals, silent, counter, background);
+        channels = new Channels(network, outage, refusals, silent, counter, foreground);
         daemon = connect();
         daemon.fileSystem.takeOver();
         store.settle();

@@ -42,7 +42,7 @@ public final class TestMount {
     final LeaseClock leaseClock;
     final Caller caller;
     private final RpcCounter counter;
-    private final BackgroundCalls background;
+    private final ForegroundCalls foreground;
     private final WirePool chunks;
     private final InodeId directory;
 
@@ -54,22 +54,22 @@ public final class TestMount {
             DbfsFileSystem fileSystem,
             LeaseClock leaseClock,
             RpcCounter counter,
-            BackgroundCalls background,
+            ForegroundCalls foreground,
             WirePool chunks) {
-        this(fileSystem, leaseClock, counter, background, chunks, InodeId.ROOT, Caller.ROOT);
+        this(fileSystem, leaseClock, counter, foreground, chunks, InodeId.ROOT, Caller.ROOT);
     }
 
     private TestMount(
             DbfsFileSystem fileSystem,
             LeaseClock leaseClock,
             RpcCounter counter,
-            BackgroundCalls background,
+            ForegroundCalls foreground,
             WirePool chunks,
             InodeId directory,
             Caller caller) {
         this.caller = caller;
         this.chunks = chunks;
-        this.background = background;
+        this.foreground = foreground;
         this.fileSystem = fileSystem;
         this.leaseClock = leaseClock;
         this.counter = counter;
@@ -87,12 +87,12 @@ public final class TestMount {
                     .attributes()
                     .inode();
         }
-        return new TestMount(fileSystem, leaseClock, counter, background, chunks, other, caller);
+        return new TestMount(fileSystem, leaseClock, counter, foreground, chunks, other, caller);
     }
 
     /** Returns the same mount, whose operations belong to a request with this intent. */
     TestMount serving(Intent intent) {
-        return new TestMount(fileSystem, leaseClock, counter, background, chunks, directory, caller.withIntent(intent));
+        return new TestMount(fileSystem, leaseClock, counter, foreground, chunks, directory, caller.withIntent(intent));
     }
 
     /** Uses a file, and waits until the invalidation streams of supernode and cluster are alive. */
@@ -270,13 +270,13 @@ public final class TestMount {
 
     /**
      * Counts the calls that {@code action} makes, by method without package, and "chunks" for chunks written or read. Excludes
-     * calls for the session, reports, streams and {@link BackgroundCalls}. The cache leases do not expire meanwhile.
+     * calls for the session, reports, streams and timers. The cache leases do not expire meanwhile.
      */
     public Map<String, Long> calls(Runnable action) {
-        return calls(action, this::foreground);
+        return calls(action, foreground::counts);
     }
 
-    /** The same, including {@link BackgroundCalls}. */
+    /** The same, including the calls that {@link ForegroundCalls} omits. */
     public Map<String, Long> allCalls(Runnable action) {
         return calls(action, counter::counts);
     }
@@ -304,11 +304,5 @@ public final class TestMount {
             calls.put("chunks", chunksMoved);
         }
         return calls;
-    }
-
-    private Map<String, Long> foreground() {
-        Map<String, Long> counts = counter.counts();
-        counts.replaceAll((method, count) -> count - background.count(method));
-        return counts;
     }
 }

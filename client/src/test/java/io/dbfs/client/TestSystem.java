@@ -356,16 +356,16 @@ public final class TestSystem implements AutoCloseable {
             ClientInterceptor... interceptors) {
         RpcCounter counter = new RpcCounter();
         MountConfig config = config(validity, commitDelay, operationTimeout, writeBufferBytes, shipDelay);
-        BackgroundCalls background = new BackgroundCalls();
+        ForegroundCalls foreground = new ForegroundCalls();
         Channels channels = channels(
                 identity,
-                Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
+                Stream.concat(Stream.of(counter, foreground), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
         LeaseClock leaseClock = new LeaseClock();
         DbfsFileSystem fileSystem =
                 DbfsFileSystem.connect(config, channels, budget, KeptStore.NONE, Optional.empty(), leaseClock);
         mounts.add(fileSystem);
-        return new TestMount(fileSystem, leaseClock, counter, background, channels.wire());
+        return new TestMount(fileSystem, leaseClock, counter, foreground, channels.wire());
     }
 
     MountConfig config(

@@ -9,29 +9,34 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Counts the requests that a mount sends from timers: atimes, released orphans and abandoned chunks. They may fall into an
- * operation whose requests a test counts. Thread-safe.
+ * Counts the calls of a mount, except those from timers: atimes, released orphans and abandoned chunks. These can start at any
+ * time, so a call is not counted until its first message shows what it is. Thread-safe.
  */
-final class BackgroundCalls implements ClientInterceptor {
+final class ForegroundCalls implements ClientInterceptor {
     private final ConcurrentMap<String, Long> calls = new ConcurrentHashMap<>();
 
     /** Number of calls so far, by full method name. */
-    long count(String method) {
-        return calls.getOrDefault(method, 0L);
+    Map<String, Long> counts() {
+        return new TreeMap<>(calls);
     }
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+            private boolean isFirst = true;
+
             @Override
             public void sendMessage(Q message) {
-                if (isBackground(message)) {
+                if (isFirst && !isBackground(message)) {
                     calls.merge(method.getFullMethodName(), 1L, Long::sum);
                 }
+                isFirst = false;
                 super.sendMessage(message);
             }
         };
