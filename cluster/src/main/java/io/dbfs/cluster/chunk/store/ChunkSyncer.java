@@ -149,12 +149,23 @@ final class ChunkSyncer implements AutoCloseable {
         if (failure.isPresent() && chunk.equals(pending.get(chunk.id()))) {
             // After a failed force the kernel may have dropped the dirty pages and a second force would succeed.
             LOG.error("sync of chunk {} failed; the replica is discarded", chunk.id(), failure.get());
-            damaged.accept(chunk.id());
+            discard(chunk);
             chunk.done().completeExceptionally(new FsException(Errno.EIO, "sync of chunk " + chunk.id() + " failed"));
         } else {
             chunk.done().complete(null);
+            pending.remove(chunk.id(), chunk);
         }
-        pending.remove(chunk.id(), chunk);
+    }
+
+    private void discard(Pending chunk) {
+        try {
+            damaged.accept(chunk.id());
+            pending.remove(chunk.id(), chunk);
+        } catch (FsException e) {
+            LOG.warn("chunk {} cannot be discarded: {}", chunk.id(), e.getMessage());
+            // Its file remains, and later syncs must not take it for durable.
+            pending.put(chunk.id(), chunk);
+        }
     }
 
     @Override
