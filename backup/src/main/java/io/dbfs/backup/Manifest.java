@@ -7,12 +7,14 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.ByteString;
+import io.dbfs.admin.tree.DiskPolicyView;
 import io.dbfs.common.Caller;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.text.ByteText;
+import io.dbfs.proto.Inode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +66,19 @@ public record Manifest(Path file) {
     }
 
     /** The policy of a directory or a regular file. A replica count of 0 stands for the cluster's default. */
-    public record Policy(boolean directory, int replicas, boolean mirrored) {}
+    public record Policy(
+            boolean directory,
+            int replicas,
+            boolean mirrored,
+            @Nullable DiskPolicyView disks) {
+        public static Policy of(boolean directory, Inode inode) {
+            return new Policy(
+                    directory,
+                    inode.getStorageClass().getReplicas(),
+                    inode.getMirrored(),
+                    DiskPolicyView.of(inode.getStorageClass().getDisks()));
+        }
+    }
 
     /** A symbolic link or a special file. The mode includes the type, and hard links have the same inode number. */
     public record Node(

@@ -31,6 +31,8 @@ final class ManualTest {
             "host-keeper",
             "init",
             "node add",
+            "node detach",
+            "node merge",
             "join",
             "token revoke",
             "cert revoke",

@@ -389,7 +389,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public Statistics statFilesystem(Caller caller, InodeId inode) {
-        return mount.quotas.narrow(mount.statistics.get(mount.stats.cachedReplicas(inode)), inode);
+        return mount.quotas.narrow(mount.statistics.get(mount.stats.cachedPolicy(inode)), inode);
     }
 
     @Override

@@ -18,17 +18,21 @@ export function open(page, tools) {
   tools.follow("nodes", {}, (system) => {
     showMatrix(system.clusters);
     list(clusters, system.clusters, (cluster) => cluster.id, (cluster) => createCluster(cluster, tools), (section, cluster) =>
-      section.show(system.nodes.filter((node) => node.cluster === cluster.name).sort(byName), drains));
+      section.show(system.nodes.filter((node) => node.cluster === cluster.name).sort(byHost), drains, cluster.classes));
   });
 }
 
-const byName = (one, other) => one.name.localeCompare(other.name, undefined, { numeric: true });
+const compare = (one, other) => one.localeCompare(other, undefined, { numeric: true });
+const byHost = (one, other) => compare(one.host, other.host) || compare(one.name, other.name);
 
 function createCluster({ name }, tools) {
   const nodes = table(`Nodes of cluster ${name}`,
-    ["Node", "State", "Host", "Role", "CPU", "Disk utilization", "Disk space", "Actions"], "This cluster has no nodes.");
-  const section = element("section", {}, element("h2", {}, `Cluster ${name}`), nodes.box);
-  section.show = (members, drains) => {
+    ["Node", "State", "Host", "Role", "CPU", "Disk utilization", "Disk space", "Class", "Actions"], "This cluster has no nodes.");
+  const space = element("p", {});
+  const section = element("section", {}, element("h2", {}, `Cluster ${name}`), space, nodes.box);
+  section.show = (members, drains, classes) => {
+    space.hidden = classes.length < 2;
+    space.textContent = classes.map((part) => `${part.disk_class}: ${bytes(part.free_bytes)} free of ${bytes(part.total_bytes)}`).join("; ");
     nodes.show(members, (node) => node.id, (node) => [
       once(() => element("a", { href: `#node/${node.cluster}/${node.name}` }, node.name)),
       showState(node, drains),
@@ -38,6 +42,7 @@ function createCluster({ name }, tools) {
       bar(`Disk utilization of ${node.name}`, node.disk_busy),
       bar(`Used space of ${node.name}`, node.stored_bytes / Math.max(1, node.stored_bytes + node.free_bytes),
         { text: `${bytes(node.stored_bytes)} of ${bytes(node.stored_bytes + node.free_bytes)}`, fills: true }),
+      node.metadata_only ? `${node.disk_class} (metadata)` : node.disk_class,
       (cell) => {
         once(() => createActions(node, tools))(cell);
         showActions(cell, node);

@@ -1,6 +1,7 @@
 package io.dbfs.host;
 
 import io.dbfs.common.CommandFailure;
+import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,32 @@ public record ServerUnit(String name) {
     public static String backupsLine(Path backups) {
         requireVisible("backup_directory", backups);
         return "ReadWritePaths=" + quoted("-" + backups) + "\n";
+    }
+
+    /** As {@link #dropInText}, for a process with several disks, which starts even if some are not mounted. */
+    public static String dropInForDisks(List<Path> disks) {
+        StringBuilder text = new StringBuilder("# Written by \"dbfs config prepare\".\n[Service]\n");
+        for (Path disk : disks) {
+            requireVisible("disk", disk);
+            text.append("ReadWritePaths=").append(quoted("-" + disk)).append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Lets the unit write to a directory at once if it is running, because a drop-in applies only after a restart. */
+    public void allowWrites(Path directory) throws IOException {
+        String process = Programs.run("systemctl", "show", "--property=MainPID", "--value", name)
+                .firstLine();
+        Path real = directory.toRealPath();
+        if (process.equals("0") || Files.isWritable(Path.of("/proc", process, "root", real.toString()))) {
+            return;
+        }
+        // A bind mount would keep the disk busy after it has been unmounted, so it is used only for a subdirectory.
+        if (Programs.run("nsenter", "--target", process, "--mount", "mount", "-o", "remount,bind,rw", real.toString())
+                        .exitCode()
+                != 0) {
+            Systemd.OF_HOST.control("bind", name, real.toString());
+        }
     }
 
     /** Fails if the units cannot see a directory. */

@@ -209,6 +209,7 @@ public final class LocalSystem implements AutoCloseable {
             starts.add(() -> NodeServer.start(
                     nodeConfig(node),
                     new HostedServices(files.definitions(), files::running, files::useSupernodes, List::of),
+                    List::of,
                     certificates.security(Role.NODE)));
         }
         starts.add(() -> SupernodeServer.start(

@@ -3,8 +3,11 @@ package io.dbfs.server;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.BackgroundSettings;
+import io.dbfs.cluster.node.DiskConfig;
+import io.dbfs.cluster.node.DiskSettings;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.common.config.MemorySetting;
 import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Quantities;
@@ -20,9 +23,11 @@ import io.dbfs.s3.S3Config;
 import io.dbfs.support.http.MetricsEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settings of a storage node. */
 public final class NodeSettings {
@@ -70,6 +75,21 @@ public final class NodeSettings {
             SettingType.absolutePath(),
             "/var/lib/dbfs/node",
             "The directory for the chunks, metadata and Raft log of this node.");
+    static final Setting<List<DiskConfig>> DISKS = Setting.of(
+            "disks",
+            DiskList.TYPE,
+            "",
+            "Further disks of this process. Each is a node that stores only chunks. Changes apply without a restart. With this key, each directory, including `data`, is used only if it has the file `LOCK`, which the setup commands create.");
+    static final Setting<Boolean> CHUNKS = Setting.of(
+            "chunks",
+            SettingType.flag(),
+            "true",
+            "Whether new chunks are stored in `data`. If `false`, that directory is only for the metadata and the Raft log.");
+    static final Setting<String> DISK_CLASS = Setting.of(
+            "disk_class",
+            SettingType.oneOf("auto", "ssd", "hdd"),
+            "auto",
+            "The class of the disk that holds `data`. With `auto`, it is detected from the device.");
     static final Setting<Integer> REPLICAS = Setting.of(
             "replicas",
             SettingType.integer(1, 5),
@@ -120,12 +140,12 @@ public final class NodeSettings {
             Quantities.text(LeaderSettings.DEFAULTS.lockLease()),
             "A mount that is unreachable for this long loses its file locks. Use the same value on all"
                     + " nodes of a cluster.");
-    static final Setting<Boolean> DIRECT_IO = Setting.of(
+    static final Setting<Optional<Boolean>> DIRECT_IO = Setting.of(
             "direct_io",
-            SettingType.flag(),
-            "true",
+            SettingType.optional(SettingType.flag()),
+            "",
             "Whether O_DIRECT is used when the node writes large chunks and when mounts on this host"
-                    + " read them. Use `false` for rotating disks.");
+                    + " read them. By default, it is used on SSDs only.");
     static final Setting<Duration> SCRUB_INTERVAL = Setting.of(
             "scrub_interval",
             SettingType.duration("1m", "3650d"),
@@ -158,6 +178,9 @@ public final class NodeSettings {
                     SUPERNODES,
                     MEMBERS,
                     DATA,
+                    DISKS,
+                    CHUNKS,
+                    DISK_CLASS,
                     REPLICAS,
                     MIN_REPLICAS,
                     CHUNK_SIZE,
@@ -212,7 +235,31 @@ public final class NodeSettings {
                 settings.get(RESERVE).orElse(DEFAULT_RESERVE),
                 settings.get(ELECTION_TIMEOUT),
                 settings.get(READS).equals("lease") ? ReadMode.LEASE : ReadMode.READ_INDEX,
-                settings.get(DIRECT_IO));
+                new DiskSettings(
+                        settings.get(CHUNKS), DiskClasses.parse(settings.get(DISK_CLASS)), settings.get(DIRECT_IO)));
+    }
+
+    /** Returns the further disks in a file. */
+    public static List<DiskConfig> disks(Path file) {
+        Settings settings = SCHEMA.read(file);
+        requireDistinctDisks(settings);
+        return settings.get(DISKS);
+    }
+
+    private static void requireDistinctDisks(Settings settings) {
+        Set<String> names = new HashSet<>(Set.of(settings.get(NAME)));
+        List<Path> paths = new ArrayList<>(List.of(settings.get(DATA)));
+        for (DiskConfig disk : settings.get(DISKS)) {
+            if (!names.add(disk.name())) {
+                throw settings.refuse(DISKS, "names that differ from each other and from `name`");
+            }
+            if (paths.stream()
+                    .anyMatch(
+                            used -> used.startsWith(disk.path()) || disk.path().startsWith(used))) {
+                throw settings.refuse(DISKS, "directories that overlap neither each other nor `data`");
+            }
+            paths.add(disk.path());
+        }
     }
 
     private static LeaderSettings leading(Settings settings) {
@@ -247,6 +294,7 @@ public final class NodeSettings {
                     "at least suspect_after, " + settings.get(SUSPECT_AFTER).toMillis() + "ms");
         }
         requireOneOfMembers(settings);
+        requireDistinctDisks(settings);
         Optional<S3Config> unused =
                 S3Settings.read(settings, settings.get(ADDRESS).api());
     }

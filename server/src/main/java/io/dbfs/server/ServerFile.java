@@ -1,11 +1,13 @@
 package io.dbfs.server;
 
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.EncryptionMembers;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.server.encryption.DiskKeys;
 import io.dbfs.server.encryption.EncryptionMark;
 import io.dbfs.server.encryption.LocalKey;
 import io.dbfs.server.encryption.ServerStorage;
@@ -14,7 +16,9 @@ import io.dbfs.server.encryption.Vault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The configuration file of a supernode process or a node, as far as it concerns the data directory and its keys. */
@@ -92,6 +96,23 @@ public record ServerFile(Role role, Path path) {
         }
         needed.addAll(key().files());
         return ServerStorage.ofSupernode(data(), key(), mark()).needing(needed);
+    }
+
+    /** Returns the further disks of a storage process, by their names in the status of encryption. */
+    public Map<String, DiskConfig> disks() {
+        Map<String, DiskConfig> disks = new LinkedHashMap<>();
+        if (role == Role.NODE) {
+            String cluster = NodeSettings.read(path).self().cluster();
+            NodeSettings.disks(path).forEach(disk -> disks.put(EncryptionMembers.node(cluster, disk.name()), disk));
+        }
+        return disks;
+    }
+
+    /** Returns the keys of the further disks, which the caller closes. A system without security has none. */
+    public Optional<DiskKeys> diskKeys() {
+        return certificates()
+                .map(directory -> new DiskKeys(
+                        NodeSettings.read(path).self().cluster(), link(), mark(), List.of(path, directory.path())));
     }
 
     /** Returns whether the directory is encrypted or may become so. */

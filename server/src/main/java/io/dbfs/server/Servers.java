@@ -4,12 +4,14 @@ import io.dbfs.cluster.node.HostedServices;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.cluster.node.NodeServer;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Role;
 import io.dbfs.daemon.process.ProcessMetrics;
+import io.dbfs.host.CommandError;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.server.encryption.ProtectedServer;
 import io.dbfs.server.encryption.ProtectedServer.Running;
@@ -25,6 +27,8 @@ import io.dbfs.support.audit.AuditedCalls;
 import io.dbfs.support.http.MetricsEndpoint;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -168,14 +172,57 @@ public final class Servers {
     /** Starts a storage node, which joins its cluster after this returns. */
     public static Server node(Path file) throws IOException {
         NodeConfig config = NodeSettings.read(file);
-        return start(
-                "node " + config.self().name() + " at "
-                        + config.self().address().api(),
-                new ServerFile(Role.NODE, file),
-                directory -> runNode(file, config.withDataDirectory(directory)));
+        String name = "node " + config.self().name() + " at "
+                + config.self().address().api();
+        Path data = config.dataDirectory();
+        boolean isMounted = Files.exists(data.resolve(DataDirectory.LOCK_FILE));
+        return orWithoutData(
+                file,
+                () -> {
+                    if (!NodeSettings.disks(file).isEmpty()) {
+                        DataDirectory.requireMounted(data);
+                    }
+                    return start(
+                            name,
+                            new ServerFile(Role.NODE, file),
+                            directory -> runNode(file, config.withDataDirectory(directory), Optional.empty()));
+                },
+                cause -> {
+                    Running running = runNode(file, config, Optional.of(cause));
+                    Server partial = new Server(name, running.status(), running.failed(), running.handle());
+                    return isMounted ? partial : LateDataDirectory.await(data, partial, () -> node(file));
+                });
     }
 
-    private static Running runNode(Path file, NodeConfig config) throws IOException {
+    /** Starts a storage process without its data directory. */
+    private interface Fallback<T> {
+        T start(String cause) throws IOException;
+    }
+
+    /** If the data directory is not the cause of a failure, the fallback fails as well, and the first failure is thrown. */
+    private static <T> T orWithoutData(Path file, StartFailures.Start<T> complete, Fallback<T> fallback)
+            throws IOException {
+        try {
+            return complete.run();
+        } catch (IOException failure) {
+            try {
+                if (!(failure instanceof BindException) && hasUsedDisks(file)) {
+                    return fallback.start(CommandError.about(failure).line());
+                }
+            } catch (IOException again) {
+                failure.addSuppressed(again);
+            }
+            throw failure;
+        }
+    }
+
+    /** A new process has nothing to serve without its data directory. */
+    private static boolean hasUsedDisks(Path file) {
+        return NodeSettings.disks(file).stream()
+                .anyMatch(disk -> Files.exists(disk.path().resolve(DataDirectory.IDENTITY_FILE)));
+    }
+
+    private static Running runNode(Path file, NodeConfig config, Optional<String> dataFault) throws IOException {
         ServerSecurity security = new ServerSecurity(NodeSettings.SCHEMA, file);
 
         // It serves files as a gateway, since a node itself may not change names.
@@ -185,16 +232,20 @@ public final class Servers {
         AuditLog audit = RunningS3.auditLog(security.of(Role.GATEWAY));
         Optional<RunningS3> s3 = security.bindS3(NodeSettings.s3(file), files, audit);
         ServerMetrics metrics = new ServerMetrics(NodeSettings.SCHEMA, file, security, Role.NODE);
-        NodeServer server = StartFailures.naming(
-                config.dataDirectory(),
-                () -> NodeServer.start(
-                        config,
-                        new HostedServices(
-                                files.definitions(),
-                                files::running,
-                                files::useSupernodes,
-                                NeighborNodes.of(file, config.self())),
-                        security.open(Role.NODE)));
+        HostedServices hosted = new HostedServices(
+                files.definitions(), files::running, files::useSupernodes, NeighborNodes.of(file, config.self()));
+        ConfiguredDisks disks = new ConfiguredDisks(file);
+        disks.follow(files::supernodes);
+        Fallback<NodeServer> partial =
+                cause -> NodeServer.startWithoutData(config, hosted, disks, security.open(Role.NODE), cause);
+        NodeServer server = dataFault.isPresent()
+                ? partial.start(dataFault.get())
+                : orWithoutData(
+                        file,
+                        () -> StartFailures.naming(
+                                config.dataDirectory(),
+                                () -> NodeServer.start(config, hosted, disks, security.open(Role.NODE))),
+                        partial);
         server.describe(metrics.of(Role.NODE));
         files.describe(metrics.of(Role.GATEWAY));
         security.startRenewal(files::supernodes, Role.NODE, Role.GATEWAY);
@@ -207,6 +258,7 @@ public final class Servers {
             security.close();
             files.endStreams();
             server.stop();
+            disks.close();
             files.close();
             metrics.close();
         });

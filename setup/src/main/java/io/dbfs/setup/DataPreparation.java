@@ -1,5 +1,6 @@
 package io.dbfs.setup;
 
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DurableFiles;
@@ -7,6 +8,7 @@ import io.dbfs.common.SharedDirectory;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.ServerUnit;
 import io.dbfs.host.UnitUser;
+import io.dbfs.server.NodeSettings;
 import io.dbfs.server.Servers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +48,12 @@ public final class DataPreparation {
             throw CommandFailure.failed(
                     "only root can prepare a data directory; run: sudo dbfs config prepare " + file);
         }
+        List<DiskConfig> disks = role.equals("node") ? NodeSettings.disks(file) : List.of();
+        // With further disks, an empty directory may be the mount point of a missing disk.
+        if (!disks.isEmpty()) {
+            prepareDisks(unit, data, disks);
+            return unit;
+        }
         SharedDirectory.create(Objects.requireNonNullElse(data.getParent(), data));
         DurableFiles.createDirectories(data);
         requireUnusedByOthers(data);
@@ -58,11 +66,33 @@ public final class DataPreparation {
             Servers.replaceLostSupernode(file);
         }
         UnitUser.give(data);
+        writeDropIn(unit, dropIn);
+        return unit;
+    }
+
+    /** Lets a unit, which may be running, use several disks. Nothing is written where a disk is not mounted. */
+    static void prepareDisks(ServerUnit unit, Path data, List<DiskConfig> disks) throws IOException {
+        List<Path> paths = Stream.concat(Stream.of(data), disks.stream().map(DiskConfig::path))
+                .toList();
+        writeDropIn(unit, ServerUnit.dropInForDisks(paths));
+        for (Path path : paths) {
+            Path lock = path.resolve(DataDirectory.LOCK_FILE);
+            if (Files.isWritable(lock)) {
+                if (!UnitUser.owns(lock)) {
+                    UnitUser.give(path);
+                }
+                if (unit.isInstalled()) {
+                    unit.allowWrites(path);
+                }
+            }
+        }
+    }
+
+    private static void writeDropIn(ServerUnit unit, String text) throws IOException {
         Path path = UNITS.resolve(unit.dropIn());
         DurableFiles.createDirectories(Objects.requireNonNull(path.getParent()));
-        DurableFiles.write(path, dropIn);
+        DurableFiles.write(path, text);
         ServerUnit.reloadAll();
-        return unit;
     }
 
     /** This changes the owner of existing files: a mistake such as {@code data: /var} must not damage the system. */

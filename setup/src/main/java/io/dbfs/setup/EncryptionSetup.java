@@ -51,6 +51,9 @@ record EncryptionSetup(HostPlan plan, PrintWriter out) {
                 ServerStorage.requireSuitable(data(Role.SUPERNODE));
             }
             if (roles.contains(Role.NODE) && Files.notExists(plan.nodeFile())) {
+                for (DiskArgument disk : plan.disks()) {
+                    ServerStorage.requireSuitable(disk.path());
+                }
                 ServerStorage.requireSuitable(data(Role.NODE));
             }
             return Optional.empty();
@@ -84,6 +87,6 @@ record EncryptionSetup(HostPlan plan, PrintWriter out) {
     }
 
     private Path data(Role role) {
-        return plan.data().resolve(role == Role.SUPERNODE ? "supernode" : "disk1");
+        return role == Role.SUPERNODE ? plan.data().resolve("supernode") : plan.nodeData();
     }
 }

@@ -3,7 +3,6 @@ package io.dbfs.setup;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.node.ClusterNode;
-import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.Errno;
@@ -166,10 +165,9 @@ public final class HostDeparture {
     }
 
     private void leaveClusters(List<ServiceFile> services) throws IOException {
-        List<NodeConfig> nodes = services.stream()
-                .filter(service -> service.isOf(Role.NODE))
-                .map(service -> NodeSettings.read(service.path()))
-                .toList();
+        List<ServiceFile> nodes =
+                services.stream().filter(service -> service.isOf(Role.NODE)).toList();
+
         if (nodes.isEmpty() || !certificates.has(Role.NODE)) {
             return;
         }
@@ -188,11 +186,14 @@ public final class HostDeparture {
     }
 
     /** Returns the given nodes that are still members of their clusters. */
-    private static List<ClusterNode> listed(AdminClient admin, List<NodeConfig> nodes) {
+    private static List<ClusterNode> listed(AdminClient admin, List<ServiceFile> nodes) {
         return admin.nodes().list().stream()
                 .filter(node -> nodes.stream()
-                        .anyMatch(own -> own.self().name().equals(node.name())
-                                && own.self().cluster().equals(node.cluster().getName())))
+                        .anyMatch(own -> own.nodeNames().contains(node.name())
+                                && NodeSettings.read(own.path())
+                                        .self()
+                                        .cluster()
+                                        .equals(node.cluster().getName())))
                 .toList();
     }
 
@@ -230,7 +231,7 @@ public final class HostDeparture {
     /** Deletes what {@code dbfs init} and {@code dbfs join} write. */
     private void deleteConfiguration(List<ServiceFile> services) throws IOException {
         List<Path> data = new ArrayList<>();
-        services.forEach(service -> service.data().ifPresent(data::add));
+        services.forEach(service -> data.addAll(service.directories()));
         for (String name : List.of("supernode.yaml", "disk1.yaml", "client.yaml")) {
             Path file = config.resolve(name);
             if (DurableFiles.delete(file)) {

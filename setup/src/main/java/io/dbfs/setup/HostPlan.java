@@ -15,8 +15,9 @@ import java.util.List;
  * @param port of the supernode's API
  * @param config directory of its configuration files
  * @param data directory of its services' data
+ * @param disks the disks for chunks; if there are none, the chunks are stored below {@code data}
  */
-public record HostPlan(String name, String address, int port, Path config, Path data) {
+public record HostPlan(String name, String address, int port, Path config, Path data, List<DiskArgument> disks) {
     /** Name of the cluster that {@code dbfs init} makes. */
     static final String CLUSTER = "main";
 
@@ -40,6 +41,10 @@ public record HostPlan(String name, String address, int port, Path config, Path 
 
     Path nodeFile() {
         return config.resolve("disk1.yaml");
+    }
+
+    Path nodeData() {
+        return data.resolve(disks.isEmpty() ? "disk1" : "metadata");
     }
 
     Path clientFile() {
@@ -86,8 +91,9 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                                 YamlAddresses.value(node()),
                                 anyAddress(port + NODE_OFFSET),
                                 YamlAddresses.list(supernodes),
-                                NewDisk.yaml(data.resolve("disk1")),
+                                NewDisk.yaml(nodeData()),
                                 security().path())
+                + (disks.isEmpty() ? "" : "chunks: false\n")
                 + (replicas == LeaderSettings.DEFAULTS.replicas()
                         ? ""
                         : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n");

@@ -38,7 +38,8 @@ final class HostServices {
 
     /** Lets the unit of a server, if it has one, write to its data directory. */
     void prepare(ServiceFile service) throws IOException {
-        if (service.unit().isPresent() && !service.data().orElseThrow().startsWith(UNIT_STATE)) {
+        if (service.unit().isPresent()
+                && (!service.disks().isEmpty() || !service.data().orElseThrow().startsWith(UNIT_STATE))) {
             DataPreparation.prepare(service.path(), /* replaceLost= */ false);
         }
     }

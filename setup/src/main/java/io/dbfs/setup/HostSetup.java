@@ -2,7 +2,9 @@ package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.cluster.member.LeaderSettings;
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
@@ -12,6 +14,7 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.server.NodeSettings;
 import io.dbfs.server.SupernodeSettings;
+import io.dbfs.server.encryption.ServerStorage;
 import io.dbfs.setup.Enrollment.SupernodeOffer;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;
@@ -87,6 +90,9 @@ public final class HostSetup {
         boolean beginsEncryption = encrypt && !encryption.isOn();
         if (beginsEncryption) {
             encryption.requirePossible();
+            for (DiskArgument disk : plan.disks()) {
+                ServerStorage.requireSuitable(disk.path());
+            }
             key.prepare(supernode);
         } else if (!encrypt && key.isGiven()) {
             throw CommandFailure.usage("--key-file and --key-command need --encrypt");
@@ -111,6 +117,7 @@ public final class HostSetup {
                 node,
                 plan.firstNodeText(
                         supernodes, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
+        List<DiskConfig> disks = configureDisks();
         files.write(plan.clientFile(), plan.clientText(supernodes));
         if (!starts) {
             out.println("No snapshots are scheduled. When the servers run, see: " + Launcher.command()
@@ -118,7 +125,7 @@ public final class HostSetup {
             return;
         }
         services.start(supernode);
-        services.start(node);
+        startNode(disks);
         try (AdminClient admin =
                 HostCertificate.select(plan.security(), supernodes).connect(TIMEOUT, null)) {
             mount();
@@ -138,6 +145,10 @@ public final class HostSetup {
         if (mountPoint != null && !token.roles().contains(Role.MOUNT)) {
             throw CommandFailure.usage(
                     "--mount: the token does not grant the role mount (expected: a token from dbfs token create --role mount)");
+        }
+        if (!stores && !plan.disks().isEmpty()) {
+            throw CommandFailure.usage(
+                    "--disk: the token does not grant the role node (expected: a token from dbfs token create --role node,mount)");
         }
         if (stores || token.roles().contains(Role.SUPERNODE)) {
             requireUsableData();
@@ -171,8 +182,9 @@ public final class HostSetup {
         }
         if (stores) {
             write(node, Files.exists(plan.nodeFile()) ? "" : plan.joiningNodeText(known, replicas(supernodes)));
+            List<DiskConfig> disks = configureDisks();
             if (starts) {
-                services.start(node);
+                startNode(disks);
             }
         }
         mount();
@@ -194,13 +206,38 @@ public final class HostSetup {
             HostServices.requireUsable(supernode, plan.data().resolve("supernode"));
         }
         if (Files.notExists(plan.nodeFile())) {
-            HostServices.requireUsable(node, plan.data().resolve("disk1"));
+            HostServices.requireUsable(node, plan.nodeData());
+            DiskArgument.requireUsable(
+                    plan.disks(), node, List.of(plan.nodeData(), plan.data().resolve("supernode")));
         }
     }
 
     private void write(ServiceFile service, String text) throws IOException {
         files.write(service.path(), text);
         services.prepare(service);
+    }
+
+    private List<DiskConfig> configureDisks() throws IOException {
+        Path data = node.data().orElseThrow();
+        if (!plan.disks().isEmpty()
+                && node.disks().isEmpty()
+                && Files.notExists(data.resolve(DataDirectory.LOCK_FILE))) {
+            HostDisks.mark(data);
+        }
+        return plan.disks().isEmpty()
+                ? List.of()
+                : new HostDisks(plan.config(), out)
+                        .configure(new StorageProcess(node, out), plan.disks(), null, List.of());
+    }
+
+    private void startNode(List<DiskConfig> disks) throws IOException {
+        services.start(node);
+        if (!disks.isEmpty()) {
+            StorageProcess process = new StorageProcess(node, out);
+            try (AdminClient admin = process.connect()) {
+                process.awaitInService(admin, disks);
+            }
+        }
     }
 
     private String nodeAddress() {

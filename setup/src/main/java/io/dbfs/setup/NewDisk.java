@@ -2,16 +2,13 @@ package io.dbfs.setup;
 
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.security.Role;
-import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.text.UserText;
-import io.dbfs.daemon.process.User;
-import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.host.Launcher;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.server.NodeSettings;
-import io.dbfs.server.encryption.EncryptionMark;
 import io.dbfs.support.host.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,16 +26,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds a storage node for a further disk to a host that already runs one. It can be repeated. */
-public record NewDisk(Path config, PrintWriter out) {
+/** Adds a separate storage process for a further disk to a host that already runs one. It can be repeated. */
+record NewDisk(Path config, PrintWriter out) {
     /** The first line of the files that this class writes, by which {@code dbfs leave} recognizes them. */
     static final String HEADER = "# Written by \"dbfs node add\".\n";
 
     private static final int PORT_STEP = 10;
     private static final int PORT_MAX = 65_534;
-    /** Matches the keys that differ between the nodes of a host, with the further lines of their values. */
-    private static final Pattern OWN_KEYS = Pattern.compile(
-            "(?m)^[\"']?(name|address|listen|data|members|metrics|s3)[\"']? *:.*\\R?(?:(?:#.*\\R|\\R)*[ \t-].*\\R?)*");
+    /** Matches the keys that differ between the processes of a host. */
+    private static final Pattern OWN_KEYS =
+            ServiceFile.entries("name|address|listen|data|disks|chunks|disk_class|members|metrics|s3");
 
     /**
      * Writes the configuration of the new node, which copies the settings of an existing one, and starts it.
@@ -46,35 +43,22 @@ public record NewDisk(Path config, PrintWriter out) {
      * @param name null for the name of the existing node with a suffix, such as {@code -disk2}
      * @param port null for the first free one above that of the existing node
      */
-    public void add(Path data, @Nullable String name, @Nullable Integer port, boolean starts) throws IOException {
-        if (!User.isRoot()) {
-            throw CommandFailure.failed("only root can add a disk; run the command with sudo");
-        }
-        List<ServiceFile> services = ServiceFile.find(config);
-        List<ServiceFile> nodes =
-                services.stream().filter(service -> service.isOf(Role.NODE)).toList();
-        if (nodes.isEmpty()) {
-            throw CommandFailure.failed("no storage node is configured in " + config
-                    + "; join this host with a token from: dbfs token create --role node,mount");
-        }
+    void add(DiskArgument disk, @Nullable String name, @Nullable Integer port, boolean starts) throws IOException {
+        Path data = disk.path();
+        List<ServiceFile> nodes = StorageProcess.find(config, out).stream()
+                .map(StorageProcess::file)
+                .toList();
         ServiceFile added = nodes.stream()
                 .filter(node -> node.data().equals(Optional.of(data)))
                 .findFirst()
                 .orElse(null);
         if (added == null) {
-            requireSeparate(data, services);
-            Optional<Path> certificates = nodes.get(0).certificates();
-            if (certificates.isPresent()) {
-                new EncryptionMark(new SecurityDirectory(certificates.get()).of(Role.NODE)).requireSuitable(data);
-            }
-            added = write(nodes, data, name, port);
+            new HostDisks(config, out).requireUsable(List.of(disk), nodes.get(0));
+            added = write(nodes, disk, name, port);
         } else {
             out.println("kept     " + added.path());
         }
-        HostServices host = new HostServices(
-                new SecurityDirectory(added.certificates().orElse(config.resolve("security"))),
-                nodes.get(0).data().orElseThrow().resolveSibling("log"),
-                out);
+        HostServices host = new StorageProcess(nodes.get(0), out).services();
         host.prepare(added);
         if (starts) {
             host.start(added);
@@ -84,35 +68,23 @@ public record NewDisk(Path config, PrintWriter out) {
         }
     }
 
-    private static void requireSeparate(Path data, List<ServiceFile> services) {
-        if (MountPoints.ofDbfs(data).isPresent()) {
-            throw CommandFailure.usage(data + ": inside a DBFS mount (expected: a directory on a local disk)");
-        }
-        for (ServiceFile service : services) {
-            if (service.data()
-                    .filter(used -> used.startsWith(data) || data.startsWith(used))
-                    .isPresent()) {
-                throw CommandFailure.usage(data + ": overlaps the data directory of " + service.path()
-                        + " (expected: a directory on another disk)");
-            }
-        }
-    }
-
-    private ServiceFile write(List<ServiceFile> nodes, Path data, @Nullable String name, @Nullable Integer port)
+    private ServiceFile write(List<ServiceFile> nodes, DiskArgument disk, @Nullable String name, @Nullable Integer port)
             throws IOException {
+        List<String> names =
+                nodes.stream().flatMap(node -> node.nodeNames().stream()).toList();
         int number = 2;
-        while (Files.exists(config.resolve("disk" + number + ".yaml"))) {
+        while (names.contains(HostDisks.defaultName(names.get(0), number))
+                || Files.exists(config.resolve("disk" + number + ".yaml"))) {
             number++;
         }
         ServiceFile added = new ServiceFile(Role.NODE.text(), config.resolve("disk" + number + ".yaml"));
-        HostServices.requireUsable(added, data);
+
         List<NodeDescription> existing = nodes.stream()
                 .map(node -> NodeSettings.read(node.path()).self())
                 .toList();
         NodeDescription first = existing.get(0);
-        String called =
-                Objects.requireNonNullElse(name, first.name().replaceFirst("-disk[0-9]+$", "") + "-disk" + number);
-        if (existing.stream().anyMatch(node -> node.name().equals(called))) {
+        String called = Objects.requireNonNullElse(name, HostDisks.defaultName(first.name(), number));
+        if (names.contains(called)) {
             throw CommandFailure.usage(
                     "a node of this host is already named " + called + " (expected: another --name)");
         }
@@ -126,7 +98,13 @@ public record NewDisk(Path config, PrintWriter out) {
                 listen: %s
                 data: %s
                 """.formatted(
-                        called, withPort(first.address().api(), api), withPort(first.bindAddress(), api), yaml(data));
+                                called,
+                                withPort(first.address().api(), api),
+                                withPort(first.bindAddress(), api),
+                                yaml(disk.path()))
+                + disk.diskClass()
+                        .map(given -> "disk_class: " + DiskClasses.text(given) + "\n")
+                        .orElse("");
         new HostFiles(out).write(added.path(), HEADER + shared + "\n" + own);
         return added;
     }

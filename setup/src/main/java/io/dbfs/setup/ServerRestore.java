@@ -1,5 +1,7 @@
 package io.dbfs.setup;
 
+import io.dbfs.cluster.node.DiskConfig;
+import io.dbfs.cluster.node.DiskSource;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
@@ -11,6 +13,7 @@ import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.host.UnitUser;
 import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
+import io.dbfs.server.ConfiguredDisks;
 import io.dbfs.server.NodeSettings;
 import io.dbfs.server.ServerFile;
 import io.dbfs.server.SupernodeSettings;
@@ -24,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -61,6 +65,7 @@ public record ServerRestore(
         boolean restored = recovery.isPresent()
                 ? restoreEncrypted(server, recovery.get())
                 : server.unlocked(directory -> load(server, directory));
+        restoreDisks(server);
         if (ofUnit) {
             UnitUser.give(server.data());
             if (server.role() == Role.SUPERNODE && Vault.isAt(server.data())) {
@@ -93,6 +98,24 @@ public record ServerRestore(
         }
         try (Vault vault = unlocked.get()) {
             return load(server, vault.contents());
+        }
+    }
+
+    private void restoreDisks(ServerFile server) throws IOException {
+        for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
+            Path path = disk.getValue().path();
+            if (recovery.isPresent() && Vault.isAt(path)) {
+                try (Vault vault = new KeyRecovery(recovery.get())
+                        .restoreNode(path, disk.getKey(), BackupSecrets.read(backup, recovery.get()))
+                        .orElseThrow()) {
+                    NodeServer.restoreDisk(vault.contents());
+                }
+            } else if (Files.exists(path.resolve(DataDirectory.IDENTITY_FILE))) {
+                try (ConfiguredDisks disks = new ConfiguredDisks(server.path());
+                        DiskSource.Unlocked unlocked = disks.unlock(disk.getValue(), () -> false)) {
+                    NodeServer.restoreDisk(unlocked.directory());
+                }
+            }
         }
     }
 

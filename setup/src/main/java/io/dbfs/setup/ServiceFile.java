@@ -1,5 +1,6 @@
 package io.dbfs.setup;
 
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.Role;
@@ -9,6 +10,7 @@ import io.dbfs.host.FileUsers;
 import io.dbfs.host.ServerUnit;
 import io.dbfs.host.Stopper;
 import io.dbfs.host.UnitUser;
+import io.dbfs.server.NodeSettings;
 import io.dbfs.server.Servers;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The configuration file of a service. */
@@ -63,6 +66,25 @@ record ServiceFile(String role, Path path) {
         return isOf(Role.SUPERNODE) || isOf(Role.NODE) ? Optional.of(Servers.data(role, path)) : Optional.empty();
     }
 
+    /** Returns the further disks of a storage process. */
+    List<DiskConfig> disks() {
+        return isOf(Role.NODE) ? NodeSettings.disks(path) : List.of();
+    }
+
+    /** Returns the data directory and those of the further disks. */
+    List<Path> directories() {
+        return Stream.concat(data().stream(), disks().stream().map(DiskConfig::path))
+                .toList();
+    }
+
+    /** Returns the names of the nodes of a storage process. */
+    List<String> nodeNames() {
+        return Stream.concat(
+                        Stream.of(NodeSettings.read(path).self().name()),
+                        disks().stream().map(DiskConfig::name))
+                .toList();
+    }
+
     /** The systemd unit that runs it; empty if there is none on this host. */
     Optional<ServerUnit> unit() {
         return ServerUnit.CONFIGURATION.equals(path.getParent())
@@ -91,7 +113,15 @@ record ServiceFile(String role, Path path) {
 
     /** Returns the processes that use its data directory. */
     List<ProcessHandle> processes() {
-        return data().map(directory -> FileUsers.find(directory.resolve(DataDirectory.LOCK_FILE)))
+        return directories().stream()
+                .map(directory -> FileUsers.find(directory.resolve(DataDirectory.LOCK_FILE)))
+                .filter(users -> !users.isEmpty())
+                .findFirst()
                 .orElse(List.of());
+    }
+
+    /** Matches the keys that match an expression, with the further lines of their values. */
+    static Pattern entries(String keys) {
+        return Pattern.compile("(?m)^[\"']?(" + keys + ")[\"']? *:.*\\R?(?:(?:#.*\\R|\\R)*[ \t-].*\\R?)*");
     }
 }

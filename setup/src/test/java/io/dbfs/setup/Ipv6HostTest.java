@@ -21,7 +21,7 @@ final class Ipv6HostTest {
 
     @Test
     void theGeneratedFilesCanBeRead() throws IOException {
-        HostPlan plan = new HostPlan("a", "fd77::1", 7400, directory, directory);
+        HostPlan plan = new HostPlan("a", "fd77::1", 7400, directory, directory, List.of());
         Files.writeString(plan.supernodeFile(), plan.firstSupernodeText());
         Files.writeString(plan.nodeFile(), plan.firstNodeText(List.of(plan.supernode(), "b:7400"), 2));
 

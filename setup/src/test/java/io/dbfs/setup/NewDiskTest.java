@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.server.NodeSettings;
 import io.dbfs.server.Servers;
 import io.dbfs.testing.TestPorts;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +50,8 @@ final class NewDiskTest {
     }
 
     private void add(Path data) throws IOException {
-        new NewDisk(directory, new PrintWriter(Writer.nullWriter())).add(data, null, null, false);
+        new NewDisk(directory, new PrintWriter(Writer.nullWriter()))
+                .add(DiskArgument.parse(data.toString()), null, null, false);
     }
 
     @Test
@@ -101,5 +105,53 @@ final class NewDiskTest {
                         .toList());
         assertTrue(text.contains("s3_root: /buckets\n"), text);
         assertEquals("b-disk2", NodeSettings.read(file).self().name());
+    }
+
+    private void addToProcess(String... disks) throws IOException {
+        PrintWriter out = new PrintWriter(Writer.nullWriter());
+        new HostDisks(directory, out)
+                .configure(
+                        StorageProcess.find(directory, out).get(0),
+                        Stream.of(disks).map(DiskArgument::parse).toList(),
+                        null,
+                        List.of());
+    }
+
+    @Test
+    void disksAreListedOnceInTheFileOfTheFirstProcess() throws IOException {
+        Path file = directory.resolve("disk1.yaml");
+        String before = Files.readString(file);
+        Path odd = directory.resolve("it's: #2, b");
+        Path third = directory.resolve("third");
+        addToProcess(odd.toString());
+        // The disk is now unmounted.
+        Files.delete(odd.resolve("LOCK"));
+        addToProcess(odd.toString(), "hdd:" + third);
+        assertEquals(
+                List.of(
+                        new DiskConfig("b-disk2", odd, Optional.empty()),
+                        new DiskConfig("b-disk3", third, Optional.of(DiskClass.DISK_HDD))),
+                NodeSettings.disks(file));
+        assertFalse(Files.exists(odd.resolve("LOCK")));
+
+        HostDisks host = new HostDisks(directory, new PrintWriter(Writer.nullWriter()));
+        host.detach("b-disk2", true);
+        host.detach("b-disk3", true);
+        assertEquals(before, Files.readString(file));
+    }
+
+    @Test
+    void oneUnusableDiskPreventsAllChanges() {
+        Path good = directory.resolve("good");
+        for (String bad : List.of(
+                good.toString(),
+                good + "/below",
+                directory + "/first",
+                "tape:" + directory + "/other",
+                directory + "/a,b=/c")) {
+            assertThrows(CommandFailure.class, () -> addToProcess(good.toString(), bad), bad);
+        }
+        assertFalse(Files.exists(good));
+        assertEquals(List.of(), NodeSettings.disks(directory.resolve("disk1.yaml")));
     }
 }

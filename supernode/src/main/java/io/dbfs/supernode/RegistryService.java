@@ -205,7 +205,9 @@ final class RegistryService extends RegistryGrpc.RegistryImplBase {
         try {
             HostPort.require(report.getAddress());
             report.getMembersList().forEach(member -> HostPort.require(member.getAddress()));
-            return Optional.empty();
+            return report.getSiblingsList().stream()
+                    .flatMap(sibling -> validate(sibling).stream())
+                    .findFirst();
         } catch (FsException e) {
             return Optional.of(e);
         }

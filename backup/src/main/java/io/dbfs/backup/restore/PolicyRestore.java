@@ -1,13 +1,18 @@
 package io.dbfs.backup.restore;
 
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.backup.Manifest;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.proto.ClassParts;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
@@ -24,26 +29,39 @@ final class PolicyRestore {
 
     private final AdminClient admin;
     private final Inodes inodes;
+    private final boolean hasDiskClasses;
     private final Consumer<String> skipped;
 
     /** Why a replica count is impossible, if it is. */
     private final Map<Integer, Optional<String>> obstacles = new HashMap<>();
 
-    private final Map<Integer, List<Long>> pendingFiles = new HashMap<>();
+    private final Map<ReplicaCountAdmin.Change, List<Long>> pendingFiles = new HashMap<>();
 
     PolicyRestore(AdminClient admin, Inodes inodes, Consumer<String> skipped) {
         this.admin = admin;
         this.inodes = inodes;
         this.skipped = skipped;
+        hasDiskClasses = admin.replicaCounts().hasDiskClasses();
     }
 
     /** Sets the policy of a directory at once, and that of a file at the latest in {@link #flush}. */
     void apply(String path, InodeId inode, Manifest.Policy policy) {
         Optional<String> obstacle = obstacles.computeIfAbsent(policy.replicas(), this::obstacle);
         obstacle.ifPresent(reason -> skipped.accept("the replica count of " + Quoting.name(path) + ": " + reason));
-        int replicas = obstacle.isPresent() ? 0 : policy.replicas();
+        DiskPolicy disks = Optional.ofNullable(policy.disks())
+                .map(DiskPolicyView::toPolicy)
+                .orElse(DiskPolicy.getDefaultInstance());
+        if (!hasDiskClasses && policy.disks() != null) {
+            skipped.accept("the disk class of " + Quoting.name(path) + ": "
+                    + StorageClasses.unsupported().explanation());
+        }
+        ReplicaCountAdmin.Change change = new ReplicaCountAdmin.Change(
+                StorageClasses.of(
+                        obstacle.isPresent() ? 0 : policy.replicas(),
+                        hasDiskClasses ? disks : DiskPolicy.getDefaultInstance()),
+                hasDiskClasses ? ClassParts.PARTS_ALL : ClassParts.PART_REPLICAS);
         if (!policy.directory()) {
-            List<Long> batch = pendingFiles.computeIfAbsent(replicas, count -> new ArrayList<>());
+            List<Long> batch = pendingFiles.computeIfAbsent(change, unused -> new ArrayList<>());
             batch.add(inode.value());
             if (batch.size() == BATCH) {
                 flush();
@@ -52,7 +70,7 @@ final class PolicyRestore {
         }
         // The supernode ignores a directory that exists only under this client's lease.
         inodes.sync(inode);
-        admin.replicaCounts().set(Inode.newBuilder().setId(inode.value()).build(), replicas);
+        admin.replicaCounts().set(Inode.newBuilder().setId(inode.value()).build(), change);
         try {
             long unused = admin.policies().set(inode.value(), policy.mirrored());
         } catch (FsException refused) {
@@ -76,7 +94,7 @@ final class PolicyRestore {
     }
 
     void flush() {
-        pendingFiles.forEach((replicas, files) -> admin.replicaCounts().setFiles(files, replicas));
+        pendingFiles.forEach((change, files) -> admin.replicaCounts().setFiles(files, change));
         pendingFiles.clear();
     }
 
@@ -90,7 +108,6 @@ final class PolicyRestore {
         apply(
                 destination,
                 new InodeId(admin.policies().find(destination).getId()),
-                new Manifest.Policy(
-                        /* directory= */ true, source.getStorageClass().getReplicas(), source.getMirrored()));
+                Manifest.Policy.of(/* directory= */ true, source));
     }
 }

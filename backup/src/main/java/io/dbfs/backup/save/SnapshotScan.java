@@ -126,9 +126,7 @@ final class SnapshotScan {
         boolean isDirectory = inode.getType() == InodeType.DIRECTORY;
         boolean isInherited = inode.getStorageClass().equals(parent.getStorageClass())
                 && (!isDirectory || inode.getMirrored() == parent.getMirrored());
-        return isInherited
-                ? null
-                : new Manifest.Policy(isDirectory, inode.getStorageClass().getReplicas(), inode.getMirrored());
+        return isInherited ? null : Manifest.Policy.of(isDirectory, inode);
     }
 
     private Manifest.Node node(InodeId id, InodeType type) {

@@ -3,13 +3,17 @@ package io.dbfs.cli.monitor;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.admin.node.EncryptionView;
+import io.dbfs.admin.node.NodeText;
 import io.dbfs.admin.status.BackupTargetView;
 import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
+import io.dbfs.admin.tree.DiskPolicyView;
 import io.dbfs.admin.tree.SnapshotViews;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.Colours;
+import io.dbfs.common.DiskClasses;
+import io.dbfs.common.DiskFaults;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.machine.FeatureLevel;
@@ -64,7 +68,12 @@ public record StatusText(Ansi colours) {
             text.append("\nThe leader is new; not all nodes have reported to it yet.\n");
         }
         for (ClusterStatus cluster : status.getClustersList()) {
-            text.append('\n').append(heading(cluster, fromLeader)).append(nodes(cluster.getNodesList()));
+            text.append('\n')
+                    .append(heading(cluster, fromLeader))
+                    .append(classes(cluster))
+                    .append(nodes(cluster.getNodesList()));
+            DiskFaults.of(cluster)
+                    .forEach((name, detail) -> text.append("Disk " + name + " is out of service: " + detail + "\n"));
         }
         if (status.getClustersCount() == 0 && fromLeader) {
             text.append("\nNo cluster has registered yet: start nodes.\n");
@@ -182,6 +191,16 @@ public record StatusText(Ansi colours) {
                 + "\n";
     }
 
+    private static String classes(ClusterStatus cluster) {
+        String space = cluster.getClassesList().stream()
+                .map(part -> DiskClasses.text(part.getDiskClass()) + " " + Quantities.describeBytes(part.getFreeBytes())
+                        + " free of " + Quantities.describeBytes(part.getUsedBytes() + part.getFreeBytes()))
+                .collect(Collectors.joining(", ", "Space by class: ", "\n"));
+        DiskPolicyView policy = DiskPolicyView.of(cluster.getFigures().getDisks());
+        return (cluster.getClassesCount() > 1 ? space : "")
+                + (policy == null ? "" : "Data is stored on " + policy.describe() + "\n");
+    }
+
     /** Describes the size of all replicas; what files do not reference is garbage. The sum lacks nodes that have not reported. */
     private static String usage(ClusterStatus cluster) {
         long stored = cluster.getNodesList().stream()
@@ -212,8 +231,9 @@ public record StatusText(Ansi colours) {
                 "DISK BUSY",
                 "DISK FREE",
                 "STORED",
-                "VERSION");
-        for (NodeStatus node : nodes) {
+                "VERSION",
+                "CLASS");
+        for (NodeStatus node : NodeText.byHost(nodes, NodeStatus::getHost)) {
             HostLoad load = node.getLoad();
             boolean reported = hasReported(node);
             table.row(
@@ -221,13 +241,14 @@ public record StatusText(Ansi colours) {
                     node.getName(),
                     node.getAddress(),
                     Colours.paint(verdict(node), health(node), colours),
-                    node.getHealth() == Health.HEALTHY ? role(node.getLeads()) : NOTHING,
+                    node.getHealth() == Health.HEALTHY ? role(node) : NOTHING,
                     reported ? percent(load.getCpu()) : NOTHING,
                     reported ? percent(memoryUsed(load)) : NOTHING,
                     reported ? percent(load.getDiskBusy()) : NOTHING,
                     reported ? Quantities.describeBytes(node.getUsableFreeBytes()) : NOTHING,
                     reported ? Quantities.describeBytes(node.getChunkBytes()) : NOTHING,
-                    node.getVersion());
+                    node.getVersion(),
+                    NodeText.disk(node.getDisk()));
         }
         return table.toString();
     }
@@ -300,6 +321,13 @@ public record StatusText(Ansi colours) {
     private static String role(SupernodeStatus supernode) {
         boolean follows = supernode.getVotes() || supernode.getRaftAddress().isEmpty();
         return follows && !supernode.getLeaving() ? role(supernode.getLeads()) : Replicas.role(supernode);
+    }
+
+    private static String role(NodeStatus node) {
+        return !node.getDisk().getPath().isEmpty()
+                        && node.getReplica().getState() == ReplicaState.REPLICA_STATE_UNSPECIFIED
+                ? NodeText.NO_ROLE
+                : role(node.getLeads());
     }
 
     private static String role(boolean leads) {

@@ -9,6 +9,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.storage.RecoveryKeyOption;
+import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.security.RecoveryKey;
@@ -18,12 +19,14 @@ import io.dbfs.server.encryption.BackupSecrets;
 import io.dbfs.server.encryption.KeyRecovery;
 import io.dbfs.server.encryption.RecoveryText;
 import io.dbfs.server.encryption.SupernodeLink;
+import io.dbfs.server.encryption.Vault;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -178,11 +181,14 @@ final class EncryptionCommand extends BaseCommand {
                 keys.recoverSupernode(server.data(), server.key());
             } else {
                 try (SupernodeLink link = server.link()) {
-                    keys.recoverNode(
-                            server.data(),
-                            server.member(),
-                            link,
-                            backup == null ? Optional.empty() : Optional.of(BackupSecrets.read(backup, recovery)));
+                    Optional<BackupSecrets> secrets =
+                            backup == null ? Optional.empty() : Optional.of(BackupSecrets.read(backup, recovery));
+                    keys.recoverNode(server.data(), server.member(), link, secrets);
+                    for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
+                        if (Vault.isAt(disk.getValue().path())) {
+                            keys.recoverNode(disk.getValue().path(), disk.getKey(), link, secrets);
+                        }
+                    }
                 }
             }
         }

@@ -20,7 +20,9 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.PromoteNodeReply;
 import io.dbfs.server.Servers;
-import io.dbfs.setup.NewDisk;
+import io.dbfs.setup.DiskArgument;
+import io.dbfs.setup.HostDisks;
+import io.dbfs.setup.HostMerge;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -70,12 +72,17 @@ final class NodeCommand extends BaseCommand {
     @Command(
             name = "add",
             description = {
-                "Adds a disk of this host as a further storage node.",
-                "Writes a configuration file with the settings of this host's first node, and starts the new node. It is safe to run the command again."
+                "Adds disks of this host as further storage nodes.",
+                "The running storage process serves them, without a restart or new ports. It is safe to run the command again."
             },
-            footer = "dbfs node add /srv/disk2")
+            footer = "dbfs node add /srv/disk2 /srv/disk3")
     void add(
-            @Parameters(paramLabel = "DIR", description = "An empty or new directory on the disk.") Path data,
+            @Parameters(
+                            paramLabel = "DIR",
+                            arity = "1..*",
+                            description =
+                                    "An empty or new directory on a disk. Use `ssd:DIR` or `hdd:DIR` to override the detected class.")
+                    List<String> disks,
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
@@ -86,17 +93,12 @@ final class NodeCommand extends BaseCommand {
             @Option(
                             names = "--port",
                             paramLabel = "PORT",
-                            description =
-                                    "The port of the node, which also uses the next one (default: the first free one of 7510, 7520 and so on).")
+                            description = "Run the node as a separate process on this port and the next one.")
                     @Nullable
                     Integer port,
-            @Option(
-                            names = "--config",
-                            paramLabel = "DIR",
-                            defaultValue = "/etc/dbfs",
-                            description = "The directory of the configuration files (default: ${DEFAULT-VALUE}).")
-                    Path config,
-            @Option(names = "--no-start", description = "Write the file, but do not start the node.") boolean noStart)
+            @Mixin ConfigDirectory config,
+            @Option(names = "--no-start", description = "Write the file of a separate process, but do not start it.")
+                    boolean noStart)
             throws IOException {
         if (name != null) {
             ArgumentChecks.requireName("--name", name);
@@ -104,14 +106,64 @@ final class NodeCommand extends BaseCommand {
         if (port != null) {
             ArgumentChecks.requireRange("--port", port, 1, PORT_MAX);
         }
-        new NewDisk(config.toAbsolutePath().normalize(), out())
-                .add(data.toAbsolutePath().normalize(), name, port, !noStart);
+        new HostDisks(config.path(), out())
+                .add(disks.stream().map(DiskArgument::parse).toList(), name, port, !noStart);
+    }
+
+    @Command(
+            name = "detach",
+            description = {
+                "Removes a disk from the storage process of this host.",
+                "Remove its node from the cluster first. The process keeps running, and the files on the disk stay."
+            },
+            footer = "dbfs node detach host2-disk3")
+    void detach(
+            @Parameters(paramLabel = "NAME", description = "The node name of the disk.") String name,
+            @Option(
+                            names = {"-f", "--force"},
+                            description =
+                                    "Detach a disk that still belongs to the cluster. Its node is then unreachable.")
+                    boolean force,
+            @Mixin ConfigDirectory config)
+            throws IOException {
+        new HostDisks(config.path(), out()).detach(name, force);
+    }
+
+    @Command(
+            name = "merge",
+            description = {
+                "Moves the disks of this host into one storage process.",
+                "No chunks are copied, and the nodes keep their names. Each disk is offline for a few seconds. If the command is interrupted, run it again."
+            },
+            footer = "dbfs node merge")
+    void merge(
+            @Option(
+                            names = {"-f", "--force"},
+                            description = "Merge even if only one replica of the metadata remains.")
+                    boolean force,
+            @Mixin ConfigDirectory config)
+            throws IOException {
+        new HostMerge(config.path(), force, out()).run();
+    }
+
+    /** The option of the commands that change this host's files. */
+    static final class ConfigDirectory {
+        @Option(
+                names = "--config",
+                paramLabel = "DIR",
+                defaultValue = "/etc/dbfs",
+                description = "The directory of the configuration files (default: ${DEFAULT-VALUE}).")
+        private Path directory;
+
+        Path path() {
+            return directory.toAbsolutePath().normalize();
+        }
     }
 
     private static AlignedTable table(List<ListedNode> nodes) {
         AlignedTable table =
-                new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED");
-        for (ListedNode node : nodes) {
+                new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED", "CLASS");
+        for (ListedNode node : NodeText.byHost(nodes, ListedNode::getHost)) {
             table.row(
                     node.getRecord().getNodeId(),
                     node.getRecord().getName(),
@@ -120,7 +172,8 @@ final class NodeCommand extends BaseCommand {
                     Colours.paint(NodeText.verdict(node), NodeText.state(node), Terminal.colours()),
                     NodeText.role(node),
                     Quantities.describeBytes(node.getUsableFreeBytes()),
-                    Quantities.describeBytes(node.getChunkBytes()));
+                    Quantities.describeBytes(node.getChunkBytes()),
+                    NodeText.disk(node.getRecord().getDisk()));
         }
         return table;
     }
@@ -182,13 +235,17 @@ final class NodeCommand extends BaseCommand {
             @Mixin ClusterOptions system,
             @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
                     String name,
-            @ArgGroup(multiplicity = "1") Window period) {
+            @ArgGroup(multiplicity = "1") Window period,
+            @Option(names = "--all-disks", description = "Include all other disks of the same storage process.")
+                    boolean allDisks) {
         Duration duration =
                 period.end ? Duration.ZERO : ArgumentChecks.duration("--for", period.length, "a time, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
         ClusterNode node = nodes.named(name);
-        nodes.maintain(node, duration);
-        out().println("node " + name + " is " + NodeText.state(nodes.current(node)));
+        for (ClusterNode one : allDisks ? nodes.ofProcess(node) : List.of(node)) {
+            nodes.maintain(one, duration);
+            out().println("node " + one.name() + " is " + NodeText.state(nodes.current(one)));
+        }
     }
 
     /** One of the two is given. */
@@ -224,6 +281,7 @@ final class NodeCommand extends BaseCommand {
                     boolean force) {
         NodeAdmin nodes = system.admin().nodes();
         ClusterNode node = nodes.named(name);
+        String next = afterRemoval(nodes, node);
         if (force) {
             LossText.lostFiles(system.admin().replicas().forecastRemoval(node, progress()))
                     .forEach(out()::println);
@@ -232,7 +290,17 @@ final class NodeCommand extends BaseCommand {
             nodes.removeEmpty(node);
         }
         out().println("node " + name + " is being removed from cluster "
-                + node.cluster().getName() + ": stop it when it no longer appears in dbfs node list");
+                + node.cluster().getName()
+                + next);
+    }
+
+    private static String afterRemoval(NodeAdmin nodes, ClusterNode node) {
+        if (node.listed().getRecord().getDisk().getChunksOnly()) {
+            return "; next, run on its host: dbfs node detach " + node.name();
+        }
+        return nodes.ofProcess(node).size() > 1
+                ? "; its process must keep running, because it serves other disks"
+                : ": stop it when it no longer appears in dbfs node list";
     }
 
     @Command(

@@ -5,6 +5,7 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.ServerUnit;
 import io.dbfs.rpc.HostPort;
+import io.dbfs.setup.DiskArgument;
 import io.dbfs.setup.HostPlan;
 import io.dbfs.setup.HostSetup;
 import io.dbfs.setup.OutgoingAddress;
@@ -13,6 +14,8 @@ import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -53,6 +56,13 @@ final class HostOptions {
             defaultValue = "/var/lib/dbfs",
             description = "The directory for the data of the servers (default: ${DEFAULT-VALUE}).")
     private Path data;
+
+    @Option(
+            names = "--disk",
+            paramLabel = "DIR",
+            description =
+                    "An empty directory on a disk for file contents; repeat it for each disk. --data then holds only metadata. Use `ssd:DIR` or `hdd:DIR` to override the detected class.")
+    private List<String> disks = new ArrayList<>();
 
     @Option(
             names = "--mount",
@@ -119,7 +129,8 @@ final class HostOptions {
                 Optional.ofNullable(address).map(HostOptions::withoutBrackets).orElseGet(OutgoingAddress::own),
                 port,
                 config.toAbsolutePath().normalize(),
-                data.toAbsolutePath().normalize());
+                data.toAbsolutePath().normalize(),
+                disks.stream().map(DiskArgument::parse).toList());
     }
 
     private boolean isHost(String text) {

@@ -18,6 +18,7 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,8 +77,8 @@ final class ClusterCommand extends BaseCommand {
     @Command(
             name = "set",
             description = {
-                "Changes the number of replicas of a cluster.",
-                "The number applies to all files without a policy of their own (see `dbfs policy`). Existing data is"
+                "Changes the number of replicas or the disk class of a cluster.",
+                "Both apply to all files without a policy of their own (see `dbfs policy`). Existing data is"
                         + " converted in the background. Lowering the number asks for confirmation."
             },
             footer = "dbfs cluster set main --replicas 3")
@@ -90,14 +92,37 @@ final class ClusterCommand extends BaseCommand {
             @Option(
                             names = "--replicas",
                             paramLabel = "N",
-                            required = true,
                             description = "The number of replicas, from 1 to 5, and at most the number of hosts.")
-                    int replicas,
+                    @Nullable
+                    Integer replicas,
+            @Mixin DiskPolicyOptions diskOptions,
             @Mixin Confirmation confirmation)
             throws IOException {
-        ArgumentChecks.requireRange("--replicas", replicas, 1, ReplicaLimits.MAX);
+        Optional<DiskPolicy> disks = diskOptions.policy();
+        if (replicas != null) {
+            ArgumentChecks.requireRange("--replicas", replicas, 1, ReplicaLimits.MAX);
+        } else if (disks.isEmpty()) {
+            throw CommandFailure.usage("no setting is given (expected: --replicas, --class or --move-to)");
+        }
         ReplicaCountAdmin counts = system.admin().replicaCounts();
         ClusterStatus cluster = counts.cluster(name);
+        if (disks.isPresent()) {
+            counts.requireDiskClasses();
+        }
+        if (replicas != null) {
+            setReplicas(counts, cluster, replicas, confirmation);
+        }
+        if (disks.isPresent()) {
+            DiskPolicyOptions.warnOfMissingClasses(disks.get(), cluster, err());
+            counts.setDisks(cluster, disks.get());
+            out().println("cluster " + name + " stores data on " + DiskPolicyOptions.describe(disks.get(), "any disk"));
+            out().println(DiskPolicyOptions.FOLLOW);
+        }
+    }
+
+    private void setReplicas(ReplicaCountAdmin counts, ClusterStatus cluster, int replicas, Confirmation confirmation)
+            throws IOException {
+        String name = cluster.getName();
         if (replicas < cluster.getReplicas()) {
             confirmation.require(
                     ReplicasText.lowering("cluster " + name + " from " + cluster.getReplicas(), replicas), err());

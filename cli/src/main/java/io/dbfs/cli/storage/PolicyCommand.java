@@ -1,8 +1,10 @@
 package io.dbfs.cli.storage;
 
 import com.google.gson.JsonObject;
+import io.dbfs.admin.tree.DiskPolicyView;
 import io.dbfs.admin.tree.PolicyAdmin;
 import io.dbfs.admin.tree.ReplicaCountAdmin;
+import io.dbfs.admin.tree.ReplicaCountAdmin.Change;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Confirmation;
 import io.dbfs.cli.base.Output;
@@ -10,9 +12,13 @@ import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
+import io.dbfs.proto.ClassParts;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Inode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -23,11 +29,11 @@ import picocli.CommandLine.Parameters;
 /** {@code dbfs policy}. */
 @Command(
         name = "policy",
-        description = "Controls the number of replicas and the mirroring of the files in a directory.",
+        description = "Controls the number of replicas, the disk class and the mirroring of the files in a directory.",
         footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
 final class PolicyCommand extends BaseCommand {
     /** The settings to change, of which there is at least one. */
-    static final class Policy {
+    static final class Policy extends DiskPolicyOptions {
         @Option(names = "--mirror", description = "Store new files in a mirrored cluster.")
         private boolean mirror;
 
@@ -47,10 +53,11 @@ final class PolicyCommand extends BaseCommand {
             description = {
                 "Sets the placement policy for new files in a directory.",
                 "New subdirectories inherit the policy. Existing files stay in their current clusters, and change their number of"
-                        + " replicas only with --recursive. Lowering the number asks for confirmation. A setting that is not given stays as it is."
+                        + " replicas and disk class only with --recursive. Lowering the number asks for confirmation. A setting that is not given stays as it is."
             },
             footer = {
                 "dbfs policy set /projects --replicas 3 --recursive",
+                "dbfs policy set /scratch --class ssd --move-to hdd --after 7d",
                 "dbfs policy set /projects --mirror --recursive"
             })
     void set(
@@ -65,7 +72,7 @@ final class PolicyCommand extends BaseCommand {
             @Option(
                             names = "--recursive",
                             description =
-                                    "Also apply the policy to all existing subdirectories, and the number of replicas to existing files.")
+                                    "Also apply the policy to all existing subdirectories, and the number of replicas and the disk class to existing files.")
                     boolean recursive,
             @Mixin Confirmation confirmation)
             throws IOException {
@@ -74,9 +81,17 @@ final class PolicyCommand extends BaseCommand {
         }
         String replicas = policy.replicas;
         int count = replicas == null ? 0 : parseReplicas(replicas);
+        Optional<DiskPolicy> disks = policy.policy();
+
         PolicyAdmin policies = system.admin().policies();
         ReplicaCountAdmin counts = system.admin().replicaCounts();
         Inode directory = policies.find(path);
+        if (disks.isPresent()) {
+            counts.requireDiskClasses();
+            system.admin()
+                    .clusters()
+                    .forEach(cluster -> DiskPolicyOptions.warnOfMissingClasses(disks.get(), cluster, err()));
+        }
         if (replicas != null) {
             counts.requireHosts(count);
             if (!confirmation.isGiven() && counts.lowers(directory, count, recursive, progress())) {
@@ -90,13 +105,26 @@ final class PolicyCommand extends BaseCommand {
             out().println("new files in " + tree(path, directories) + " are stored in "
                     + (policy.mirror ? "a mirrored cluster" : "any cluster"));
         }
-        if (replicas != null && recursive) {
-            setBelow(counts, path, directory, count);
-        } else if (replicas != null) {
-            counts.set(directory, count);
-            out().println("new files in " + path + " get " + ReplicasText.count(count)
-                    + "; --recursive also changes existing files");
+        if (replicas != null || disks.isPresent()) {
+            ClassParts withDisks = replicas == null ? ClassParts.PART_DISKS : ClassParts.PARTS_ALL;
+            apply(
+                    counts,
+                    path,
+                    directory,
+                    new Change(
+                            StorageClasses.of(count, disks.orElse(DiskPolicy.getDefaultInstance())),
+                            disks.isPresent() ? withDisks : ClassParts.PART_REPLICAS),
+                    recursive);
         }
+    }
+
+    private static String describe(Change change) {
+        String disks =
+                "stored on " + DiskPolicyOptions.describe(change.storage().getDisks(), "the cluster's disk class");
+        return change.parts() == ClassParts.PART_DISKS
+                ? " are " + disks
+                : " get " + ReplicasText.count(change.storage().getReplicas())
+                        + (change.parts() == ClassParts.PARTS_ALL ? ", " + disks : "");
     }
 
     private static int parseReplicas(String text) {
@@ -110,13 +138,18 @@ final class PolicyCommand extends BaseCommand {
         return Integer.parseInt(text);
     }
 
-    private void setBelow(ReplicaCountAdmin counts, String path, Inode directory, int replicas) {
+    private void apply(ReplicaCountAdmin counts, String path, Inode directory, Change change, boolean recursive) {
+        if (!recursive) {
+            counts.set(directory, change);
+            out().println("new files in " + path + describe(change) + "; --recursive also changes existing files");
+            return;
+        }
         out().println("visiting all files below " + path + "; if this is interrupted, run the same command again");
         out().flush();
-        ReplicaCountAdmin.Changed changed = counts.setBelow(directory.getId(), replicas, progress());
+        ReplicaCountAdmin.Changed changed = counts.setBelow(directory.getId(), change, progress());
         out().println(changed.files() + (changed.files() == 1 ? " file" : " files") + " and all new files in "
-                + tree(path, changed.directories()) + " get " + ReplicasText.count(replicas));
-        out().println(ReplicasText.FOLLOW);
+                + tree(path, changed.directories()) + describe(change));
+        out().println(change.parts() == ClassParts.PART_DISKS ? DiskPolicyOptions.FOLLOW : ReplicasText.FOLLOW);
     }
 
     private static String tree(String path, long directories) {
@@ -145,11 +178,19 @@ final class PolicyCommand extends BaseCommand {
         json.addProperty("mirror", isMirrored);
         json.addProperty("clusters", String.join(",", homes));
         json.addProperty("replicas", replicas == 0 ? null : Integer.valueOf(replicas));
+        Optional<DiskPolicyView> disks = Optional.ofNullable(
+                DiskPolicyView.of(directory.getStorageClass().getDisks()));
+        json.addProperty("disk_class", disks.map(DiskPolicyView::diskClass).orElse(""));
+        json.addProperty("move_to", disks.map(DiskPolicyView::moveTo).orElse(""));
+        json.addProperty(
+                "after_seconds", disks.map(DiskPolicyView::afterSeconds).orElse(0));
         json.addProperty("unfinished", directory.getClassUnfinished());
         output.println(
                 json,
                 path + ": new files are stored in " + text(isMirrored, homes)
                         + (replicas == 0 ? "" : "\n" + path + ": new files get " + ReplicasText.count(replicas))
+                        + disks.map(given -> "\n" + path + ": new files are stored on " + given.describe())
+                                .orElse("")
                         + (directory.getClassUnfinished()
                                 ? "\n" + path
                                         + ": a recursive change of replicas has not finished; if it was interrupted, run it again"

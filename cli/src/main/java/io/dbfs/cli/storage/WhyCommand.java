@@ -10,6 +10,7 @@ import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.common.config.Quantities;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +44,10 @@ final class WhyCommand extends BaseCommand {
     private static void print(FileCopyReport report, PrintWriter out) {
         out.println(NameOutput.shown(report.path()) + ": inode " + Long.toUnsignedString(report.inode()) + ", version "
                 + report.version() + ", in cluster " + report.cluster() + ", set to "
-                + ReplicasText.count(report.replicas()));
+                + ReplicasText.count(report.replicas())
+                + Optional.ofNullable(report.disks())
+                        .map(disks -> " on " + disks.describe())
+                        .orElse(""));
         for (CopyGroup group : report.groups()) {
             out.println("  " + group.chunks() + (group.chunks() == 1 ? " chunk, " : " chunks, ")
                     + Quantities.describeBytes(group.bytes()) + ": "

@@ -89,7 +89,7 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
         }
         for (ChunkReplica replica : chunk.replicas()) {
             DescriptorClient client = nodes.get(replica.address());
-            if (client != null) {
+            if (client != null && !chunk.slow().contains(replica.node())) {
                 DescriptorCache.Key key =
                         new DescriptorCache.Key(replica.address(), chunk.chunk(), /* direct= */ false);
                 ChunkDescriptor descriptor = descriptor(client, replica.node(), key);

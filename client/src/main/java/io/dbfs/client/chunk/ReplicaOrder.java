@@ -1,6 +1,7 @@
 package io.dbfs.client.chunk;
 
 import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.common.NodeId;
 import io.dbfs.rpc.HostPort;
 import java.time.Duration;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Orders replicas for a read: those without a recent failure first, then those on this host, then those with the fewest
+ * Orders replicas for a read: those without a recent failure first, then those on SSDs, then those on this host, then those with the fewest
  * outstanding reads of this mount. Thread-safe.
  */
 final class ReplicaOrder {
@@ -21,7 +22,7 @@ final class ReplicaOrder {
 
     private final Set<String> localHosts;
     private final LongSupplier nanoClock;
-    private final ConcurrentMap<String, Node> nodes = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ChunkReplica, Node> nodes = new ConcurrentHashMap<>();
 
     private static final class Node {
         final boolean local;
@@ -42,12 +43,13 @@ final class ReplicaOrder {
         this.nanoClock = nanoClock;
     }
 
-    List<ChunkReplica> order(List<ChunkReplica> replicas) {
+    List<ChunkReplica> order(List<ChunkReplica> replicas, Set<NodeId> slow) {
         long now = nanoClock.getAsLong();
         // Compute the ranks once: they must not change during the sort.
         return replicas.stream()
                 .map(replica -> rank(replica, now))
                 .sorted(Comparator.comparing(Rank::avoided)
+                        .thenComparing(rank -> slow.contains(rank.replica().node()))
                         .thenComparing(Rank::remote)
                         .thenComparing(Rank::outstanding))
                 .map(Rank::replica)
@@ -93,7 +95,8 @@ final class ReplicaOrder {
     /** Entries are never evicted, because there are few nodes. */
     private Node node(ChunkReplica replica) {
         return nodes.computeIfAbsent(
-                replica.address(),
-                address -> new Node(localHosts.contains(HostPort.parse(address).host()), nanoClock.getAsLong()));
+                replica,
+                key -> new Node(
+                        localHosts.contains(HostPort.parse(key.address()).host()), nanoClock.getAsLong()));
     }
 }

@@ -76,7 +76,7 @@ final class ReplicatedRead {
         this.replicas = replicas;
         this.unusable = unusable;
         this.listener = listener;
-        this.order = unusable.last(chunk.chunk(), replicas.order(chunk.replicas()));
+        this.order = unusable.last(chunk.chunk(), replicas.order(chunk.replicas(), chunk.slow()));
     }
 
     CompletableFuture<Void> result() {

@@ -8,6 +8,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.security.SignedCapability;
@@ -22,11 +23,9 @@ import io.dbfs.proto.OpenRequest;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.StatRequest;
-import io.dbfs.proto.StorageClass;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +37,13 @@ public final class ContentsCalls {
 
     /** {@code fence}: null when the data was not written under a lock. */
     public static CommandCall<?, ContentsOutcome> execute(
-            ContentsCommand command, int replicas, @Nullable LockFence fence, List<SignedCapability> capabilities) {
+            ContentsCommand command,
+            StoragePolicy policy,
+            @Nullable LockFence fence,
+            List<SignedCapability> capabilities) {
         ContentsOperation.Builder operation =
                 ContentsCodec.toProto(command, fence).addAllCapabilities(CapabilityCalls.all(capabilities));
-        storageClass(replicas).ifPresent(operation::setStorageClass);
+        PolicyCodec.storageClass(policy).ifPresent(operation::setStorageClass);
         return new CommandCall<>(
                 // Times and chunks differ between attempts. Only a clone takes several commands of one kind.
                 () -> operation.getClone().getTargetOffset() << Byte.SIZE
@@ -117,16 +119,18 @@ public final class ContentsCalls {
             String host,
             int count,
             int bytes,
-            int replicas,
+            StoragePolicy policy,
+            boolean isPack,
             Collection<NodeId> avoid,
             List<SignedCapability> capabilities) {
         AllocateRequest.Builder request = AllocateRequest.newBuilder()
                 .setClient(session)
                 .setCount(count)
                 .setBytes(bytes)
+                .setPack(isPack)
                 .setNearHost(host)
                 .setCapability(CapabilityCalls.one(capabilities));
-        storageClass(replicas).ifPresent(request::setStorageClass);
+        PolicyCodec.storageClass(policy).ifPresent(request::setStorageClass);
         avoid.forEach(node -> request.addAvoidNodes(node.value()));
         return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(PlacementCodec::offer);
     }
@@ -139,9 +143,10 @@ public final class ContentsCalls {
         return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(AllocateReply::getEarlierChainLost);
     }
 
-    public static RemoteCall<?> rewrite(RewrittenChunks chunks, int replicas, List<SignedCapability> capabilities) {
+    public static RemoteCall<?> rewrite(
+            RewrittenChunks chunks, StoragePolicy policy, List<SignedCapability> capabilities) {
         RewriteExtents.Builder request = ExtentCodec.toProto(chunks).setCapability(CapabilityCalls.one(capabilities));
-        storageClass(replicas).ifPresent(request::setStorageClass);
+        PolicyCodec.storageClass(policy).ifPresent(request::setStorageClass);
         return RemoteCall.of(MembersGrpc.getRewriteMethod(), request.build());
     }
 
@@ -160,12 +165,6 @@ public final class ContentsCalls {
                 .setCapability(PlacementCodec.bytes(chunk.capability()))
                 .build();
         return RemoteCall.of(ContentsGrpc.getReportBadReplicaMethod(), request);
-    }
-
-    private static Optional<StorageClass> storageClass(int replicas) {
-        return replicas == 0
-                ? Optional.empty()
-                : Optional.of(StorageClass.newBuilder().setReplicas(replicas).build());
     }
 
     /**

@@ -9,6 +9,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.NodeId;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.GetExtentsReply;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Converts extents and the chunks they refer to. Does not copy inline bytes. */
 final class ExtentCodec {
@@ -85,7 +87,10 @@ final class ExtentCodec {
                                             id,
                                             holders,
                                             PlacementCodec.capability(chunk.getCapability()),
-                                            chunk.getDeadReplica()),
+                                            chunk.getDeadReplica(),
+                                            Set.copyOf(chunk.getSlowReplicasList().stream()
+                                                    .map(NodeId::new)
+                                                    .toList())),
                                     chunk.getLength(),
                                     0));
         }

@@ -36,7 +36,9 @@ public final class InodeCodec {
                 inode.getHasCapability(),
                 InodeFlags.knownOf(inode.getFlags()),
                 inode.getParent() == 0 ? null : new InodeId(inode.getParent()),
-                inode.getStorageClass().getReplicas());
+                PolicyCodec.policy(
+                        inode.getStorageClass().getReplicas(),
+                        inode.getStorageClass().getDisks()));
     }
 
     /** Converts a file's attributes from its cluster. */

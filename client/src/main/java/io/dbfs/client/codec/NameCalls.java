@@ -13,6 +13,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.security.SignedCapability;
+import io.dbfs.proto.ClassSpace;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.GetXattrRequest;
 import io.dbfs.proto.Inode;
@@ -23,10 +24,13 @@ import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkRequest;
+import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Requests to the supernode's namespace. */
 public final class NameCalls {
@@ -228,6 +232,20 @@ public final class NameCalls {
                         reply.getInodes(),
                         reply.getPartial(),
                         reply.getReleasing(),
-                        reply.getFreeBytesByReplicasList()));
+                        reply.getFreeBytesByReplicasList(),
+                        reply.getClassesList().stream()
+                                .collect(Collectors.toMap(
+                                        ClassSpace::getDiskClassValue, space -> usage(reply, space)))));
+    }
+
+    private static FilesystemUsage usage(StatFilesystemReply whole, ClassSpace space) {
+        return new FilesystemUsage(
+                space.getUsedBytes() + space.getFreeBytes(),
+                space.getFreeBytes(),
+                whole.getInodes(),
+                whole.getPartial(),
+                whole.getReleasing(),
+                space.getFreeBytesByReplicasList(),
+                Map.of());
     }
 }

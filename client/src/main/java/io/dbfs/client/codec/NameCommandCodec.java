@@ -94,12 +94,13 @@ public final class NameCommandCodec {
     private static NameOperation.Builder setInodes(
             NameOperation.Builder operation, Caller caller, NameCommand.OfInodes command) {
         if (command instanceof NameCommand.CreateUnnamed create) {
-            return operation.setCreateUnnamed(CreateUnnamedOperation.newBuilder()
-                    .setParent(create.parent().value())
+            CreateUnnamedOperation.Builder unnamed = CreateUnnamedOperation.newBuilder();
+            PolicyCodec.disks(create.policy()).ifPresent(unnamed::setDisks);
+            return operation.setCreateUnnamed(unnamed.setParent(create.parent().value())
                     .setMode(create.mode())
                     .setUmask(caller.umask())
                     .setStaysUnnamed(create.staysUnnamed())
-                    .setReplicas(create.replicas())
+                    .setReplicas(create.policy().replicas())
                     .setHomeCluster(create.home() == null ? 0 : create.home().value()));
         } else if (command instanceof NameCommand.SetIdentity set) {
             return operation.setSetIdentity(toProto(set));

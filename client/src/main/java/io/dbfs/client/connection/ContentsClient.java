@@ -9,6 +9,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.takeover.Intent;
@@ -97,8 +98,8 @@ public interface ContentsClient {
     /** Client for the locks of the same cluster. */
     LocksClient locks();
 
-    /** Returns a client that places and commits data for a storage class with this number of replicas; 0 for the default. */
-    ContentsClient withReplicas(int replicas);
+    /** Returns a client that places and commits data under a storage policy. */
+    ContentsClient withPolicy(StoragePolicy policy);
 
     /** Allocates one placement, with a timeout of its own. */
     PlacementOffer allocateOne(int bytes, Collection<NodeId> avoid, Duration timeout);

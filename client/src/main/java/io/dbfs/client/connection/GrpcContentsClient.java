@@ -10,6 +10,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.security.CapabilitySubject;
@@ -36,7 +37,7 @@ final class GrpcContentsClient implements ContentsClient {
     private final LongSupplier subscriber;
     private final FileCapabilities capabilities;
     private final LocksClient locks;
-    private final int replicas;
+    private final StoragePolicy policy;
 
     /**
      *
@@ -56,10 +57,10 @@ final class GrpcContentsClient implements ContentsClient {
         this.subscriber = subscriber;
         this.capabilities = capabilities;
         this.locks = new GrpcLocksClient(cluster, stamps, capabilities);
-        this.replicas = 0;
+        this.policy = StoragePolicy.DEFAULT;
     }
 
-    private GrpcContentsClient(GrpcContentsClient other, int replicas) {
+    private GrpcContentsClient(GrpcContentsClient other, StoragePolicy policy) {
         this.cluster = other.cluster;
         this.stamps = other.stamps;
         this.session = other.session;
@@ -67,12 +68,12 @@ final class GrpcContentsClient implements ContentsClient {
         this.subscriber = other.subscriber;
         this.capabilities = other.capabilities;
         this.locks = other.locks;
-        this.replicas = replicas;
+        this.policy = policy;
     }
 
     @Override
-    public ContentsClient withReplicas(int newReplicas) {
-        return newReplicas == replicas ? this : new GrpcContentsClient(this, newReplicas);
+    public ContentsClient withPolicy(StoragePolicy newPolicy) {
+        return newPolicy.equals(policy) ? this : new GrpcContentsClient(this, newPolicy);
     }
 
     @Override
@@ -95,7 +96,7 @@ final class GrpcContentsClient implements ContentsClient {
 
     private ContentsOutcome execute(
             Intent intent, ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
-        return stamps.once(intent, cluster, ContentsCalls.execute(command, replicas, fence, rights));
+        return stamps.once(intent, cluster, ContentsCalls.execute(command, policy, fence, rights));
     }
 
     @Override
@@ -105,8 +106,7 @@ final class GrpcContentsClient implements ContentsClient {
                 stamps,
                 cluster,
                 sender -> capabilities.with(
-                        command::files,
-                        rights -> sender.apply(ContentsCalls.execute(command, replicas, fence, rights))));
+                        command::files, rights -> sender.apply(ContentsCalls.execute(command, policy, fence, rights))));
     }
 
     @Override
@@ -120,7 +120,7 @@ final class GrpcContentsClient implements ContentsClient {
     public Optional<ContentsOutcome> initialize(
             ContentsCommand.Initialize files, BooleanSupplier isWanted, Duration timeout) {
         return stamps.with(id -> cluster.call(
-                ContentsCalls.execute(files, replicas, null, List.of()).with(id).onlyWhile(isWanted), timeout));
+                ContentsCalls.execute(files, policy, null, List.of()).with(id).onlyWhile(isWanted), timeout));
     }
 
     @Override
@@ -174,8 +174,8 @@ final class GrpcContentsClient implements ContentsClient {
     public PlacementOffer allocate(int count, int bytes, Collection<NodeId> avoid) {
         return capabilities.with(
                 () -> List.of(CapabilitySubject.NEW_CHUNKS),
-                rights -> cluster.call(
-                        ContentsCalls.allocate(session.getAsLong(), host, count, bytes, replicas, avoid, rights)));
+                rights -> cluster.call(ContentsCalls.allocate(
+                        session.getAsLong(), host, count, bytes, policy, /* isPack= */ false, avoid, rights)));
     }
 
     @Override
@@ -183,13 +183,15 @@ final class GrpcContentsClient implements ContentsClient {
         return capabilities.with(
                 () -> List.of(CapabilitySubject.NEW_CHUNKS),
                 rights -> cluster.call(
-                        ContentsCalls.allocate(session.getAsLong(), host, 1, bytes, replicas, avoid, rights), timeout));
+                        ContentsCalls.allocate(
+                                session.getAsLong(), host, 1, bytes, policy, /* isPack= */ true, avoid, rights),
+                        timeout));
     }
 
     @Override
     public void rewrite(RewrittenChunks chunks) {
         Object unused = capabilities.with(
-                () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, replicas, rights)));
+                () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, policy, rights)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.dbfs.client.contents;
 import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.TimeSource;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class HomeClusters {
     private final ConcurrentMap<ClusterId, HomeCluster> connected = new ConcurrentHashMap<>();
     private final ConcurrentMap<Classified, HomeCluster> classified = new ConcurrentHashMap<>();
 
-    private record Classified(ClusterId cluster, int replicas) {}
+    private record Classified(ClusterId cluster, StoragePolicy policy) {}
 
     /**
      * Creates clients on demand.
@@ -53,16 +54,16 @@ public final class HomeClusters {
         return connected.computeIfAbsent(id, this::connect);
     }
 
-    /** Returns the cluster for files of a storage class, which has placements of its own; 0 replicas stand for the default. */
-    public HomeCluster of(ClusterId id, int replicas) {
+    /** Returns the cluster for files of a storage policy, which has placements of its own. */
+    public HomeCluster of(ClusterId id, StoragePolicy policy) {
         HomeCluster usual = of(id);
-        return replicas == 0
+        return policy.isDefault()
                 ? usual
-                : classified.computeIfAbsent(new Classified(id, replicas), key -> classify(usual, replicas));
+                : classified.computeIfAbsent(new Classified(id, policy), key -> classify(usual, policy));
     }
 
-    private HomeCluster classify(HomeCluster usual, int replicas) {
-        ContentsClient contents = usual.contents().withReplicas(replicas);
+    private HomeCluster classify(HomeCluster usual, StoragePolicy policy) {
+        ContentsClient contents = usual.contents().withPolicy(policy);
         return new HomeCluster(
                 usual.id(),
                 contents,

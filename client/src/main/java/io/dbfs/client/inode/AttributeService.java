@@ -9,6 +9,7 @@ import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -447,9 +448,9 @@ public final class AttributeService {
         return file == null ? identity.parent() : file.directory();
     }
 
-    /** Returns the number of replicas in an inode's storage class, or 0 if it has none or is not cached. Sends no request. */
-    public int cachedReplicas(InodeId inode) {
+    /** Returns the policy of an inode, or the default if it is not cached. Sends no request. */
+    public StoragePolicy cachedPolicy(InodeId inode) {
         Identity identity = cache.oldIdentity(inode);
-        return identity == null ? 0 : identity.replicas();
+        return identity == null ? StoragePolicy.DEFAULT : identity.policy();
     }
 }

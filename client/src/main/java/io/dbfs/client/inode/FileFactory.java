@@ -73,7 +73,7 @@ public final class FileFactory {
     }
 
     HomeCluster home(Identity identity) {
-        return homes.of(identity.home(), identity.replicas());
+        return homes.of(identity.home(), identity.policy());
     }
 
     /** Creates an open file from its identity alone. */

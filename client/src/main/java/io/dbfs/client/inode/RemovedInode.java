@@ -45,7 +45,7 @@ final class RemovedInode {
                 last.hasCapability(),
                 last.flags(),
                 last.parent(),
-                last.replicas());
+                last.policy());
     }
 
     private static long nanos(TimeChange change, long lastNanos, long nowNanos) {

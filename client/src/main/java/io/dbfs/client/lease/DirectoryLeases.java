@@ -5,6 +5,7 @@ import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.contents.HomeClusters;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -107,7 +108,8 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     @Override
     public ContentsClient of(ClusterId cluster) {
         ContentsClient direct = connection.cluster(cluster);
-        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, sender, lost, 0));
+        return clusters.computeIfAbsent(
+                cluster, id -> new LeasedContentsClient(id, direct, files, sender, lost, StoragePolicy.DEFAULT));
     }
 
     /**

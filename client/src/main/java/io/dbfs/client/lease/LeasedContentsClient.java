@@ -11,6 +11,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
@@ -25,7 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster's contents, with those that are deferred under leases. */
 record LeasedContentsClient(
-        ClusterId id, ContentsClient cluster, NewFiles files, NewFileSender sender, LostChanges lost, int replicas)
+        ClusterId id,
+        ContentsClient cluster,
+        NewFiles files,
+        NewFileSender sender,
+        LostChanges lost,
+        StoragePolicy policy)
         implements ContentsClient {
     @Override
     public ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
@@ -47,7 +53,7 @@ record LeasedContentsClient(
     private Optional<ContentsOutcome> deferOrAdmit(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
         List<InodeId> inodes = command.files();
         Optional<ContentsOutcome> deferred = fence == null && inodes.size() == 1
-                ? files.defer(intent, inodes.get(0), command, replicas)
+                ? files.defer(intent, inodes.get(0), command, policy)
                 : Optional.empty();
         if (deferred.isEmpty()) {
             sender.store(inodes);
@@ -82,7 +88,7 @@ record LeasedContentsClient(
 
     @Override
     public Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command) {
-        return files.deferToPack(intent, command, replicas);
+        return files.deferToPack(intent, command, policy);
     }
 
     @Override
@@ -174,7 +180,7 @@ record LeasedContentsClient(
     }
 
     @Override
-    public ContentsClient withReplicas(int newReplicas) {
-        return new LeasedContentsClient(id, cluster.withReplicas(newReplicas), files, sender, lost, newReplicas);
+    public ContentsClient withPolicy(StoragePolicy newPolicy) {
+        return new LeasedContentsClient(id, cluster.withPolicy(newPolicy), files, sender, lost, newPolicy);
     }
 }

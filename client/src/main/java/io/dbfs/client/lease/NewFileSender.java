@@ -6,6 +6,7 @@ import io.dbfs.client.contents.HomeClusters;
 import io.dbfs.client.contents.PackUploader;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -99,25 +100,25 @@ final class NewFileSender {
     }
 
     private void send(ClusterId home, List<FirstContents> all, Duration timeout) {
-        files.byReplicas(home, all, contents -> !contents.needsPack())
-                .forEach((replicas, contents) -> sendInline(home, replicas, contents, timeout));
-        files.byReplicas(home, all, FirstContents::needsPack)
-                .forEach((replicas, contents) ->
-                        sendPacked(Objects.requireNonNull(homes).of(home, replicas), replicas, contents, timeout));
+        files.byPolicy(home, all, contents -> !contents.needsPack())
+                .forEach((policy, contents) -> sendInline(home, policy, contents, timeout));
+        files.byPolicy(home, all, FirstContents::needsPack)
+                .forEach((policy, contents) ->
+                        sendPacked(Objects.requireNonNull(homes).of(home, policy), policy, contents, timeout));
     }
 
     /** The command is idempotent, so a thread does not wait for another one that sends the same inline data. */
-    private void sendInline(ClusterId home, int replicas, List<FirstContents> all, Duration timeout) {
+    private void sendInline(ClusterId home, StoragePolicy policy, List<FirstContents> all, Duration timeout) {
         for (List<FirstContents> rest = files.pending(home, all); !rest.isEmpty(); rest = files.pending(home, rest)) {
             List<FirstContents> part = NewFiles.first(rest, REQUEST_BYTES);
             clusters.of(home)
-                    .withReplicas(replicas)
+                    .withPolicy(policy)
                     .initialize(new ContentsCommand.Initialize(commits(part)), () -> arePending(home, part), timeout)
                     .ifPresent(outcome -> stored(home, part, outcome));
         }
     }
 
-    private void sendPacked(HomeCluster home, int replicas, List<FirstContents> all, Duration timeout) {
+    private void sendPacked(HomeCluster home, StoragePolicy policy, List<FirstContents> all, Duration timeout) {
         while (!files.pending(home.id(), all).isEmpty()) {
             boolean packed = files.packing().admits(home.id());
             List<FirstContents> part =
@@ -128,7 +129,7 @@ final class NewFileSender {
             try {
                 if (!packed || !upload(home, part, timeout)) {
                     // The files are closed, so a failure cannot be reported. Inline data may use the disks' reserve.
-                    sendInline(home.id(), replicas, part, timeout);
+                    sendInline(home.id(), policy, part, timeout);
                 }
             } finally {
                 files.endUpload(home.id(), part);

@@ -4,9 +4,11 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.codec.ContentsCodec;
+import io.dbfs.client.codec.PolicyCodec;
 import io.dbfs.client.contents.PackUploader;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -18,6 +20,7 @@ import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.lease.LeaseJournal;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.KeptContents;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +100,7 @@ final class NewFiles {
         /** Whether a thread is storing the contents in a pack. */
         boolean uploading;
         /** The replica count of the file's storage class. */
-        int replicas;
+        StoragePolicy policy = StoragePolicy.DEFAULT;
 
         KeptRecord record = KeptRecord.NONE;
 
@@ -132,7 +135,7 @@ final class NewFiles {
                 NewFile file = new NewFile(
                         new ClusterId(JournalRules.home(entry.entry().getDecided())));
                 file.contents = contents;
-                file.replicas = kept.getReplicas();
+                file.policy = PolicyCodec.policy(kept.getReplicas(), kept.getDisks());
                 file.record = record;
                 files.put(entry.newFile(), file);
                 added(contents);
@@ -167,7 +170,8 @@ final class NewFiles {
         if (store.isKept()) {
             KeptContents kept = KeptContents.newBuilder()
                     .setCommit(ContentsCodec.commit(contents.commit()))
-                    .setReplicas(file.replicas)
+                    .setReplicas(file.policy.replicas())
+                    .setDisks(PolicyCodec.disks(file.policy).orElse(DiskPolicy.getDefaultInstance()))
                     .build();
             KeptRecord replaced = file.record;
             file.record = store.addEffect(
@@ -181,7 +185,8 @@ final class NewFiles {
     }
 
     /** Returns the outcome if the command can wait for the journal. */
-    synchronized Optional<ContentsOutcome> defer(Intent intent, InodeId inode, ContentsCommand command, int replicas) {
+    synchronized Optional<ContentsOutcome> defer(
+            Intent intent, InodeId inode, ContentsCommand command, StoragePolicy policy) {
         NewFile file = files.get(inode.value());
         if (file == null || !takesMore(file)) {
             return Optional.empty();
@@ -192,7 +197,7 @@ final class NewFiles {
                 added(after);
             }
             file.contents = after;
-            file.replicas = replicas == 0 ? file.replicas : replicas;
+            file.policy = policy.isDefault() ? file.policy : policy;
             keep(intent, file, after);
             return new ContentsOutcome(
                     after.attributes(),
@@ -216,10 +221,10 @@ final class NewFiles {
     }
 
     /** As {@link #defer}, for first contents that need a pack. Waits while too many bytes are deferred. */
-    synchronized Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command, int replicas) {
+    synchronized Optional<ContentsOutcome> deferToPack(Intent intent, ContentsCommand command, StoragePolicy policy) {
         InodeId inode = command.files().get(0);
         return await(() -> packedBytes < PACKED_BYTES_MAX, ROOM_TIMEOUT) && canDeferToPack(inode)
-                ? defer(intent, inode, command, replicas)
+                ? defer(intent, inode, command, policy)
                 : Optional.empty();
     }
 
@@ -406,11 +411,11 @@ final class NewFiles {
     }
 
     /** A request has one storage class. */
-    synchronized Map<Integer, List<FirstContents>> byReplicas(
+    synchronized Map<StoragePolicy, List<FirstContents>> byPolicy(
             ClusterId home, List<FirstContents> all, Predicate<FirstContents> wanted) {
         return pending(home, all).stream()
                 .filter(wanted)
-                .collect(Collectors.groupingBy(contents -> fileOf(contents).replicas));
+                .collect(Collectors.groupingBy(contents -> fileOf(contents).policy));
     }
 
     /** Omits the files that another thread has stored, or has moved to another cluster. */

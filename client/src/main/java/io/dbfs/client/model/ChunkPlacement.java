@@ -1,8 +1,10 @@
 package io.dbfs.client.model;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.NodeId;
 import io.dbfs.common.security.SignedCapability;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A chunk and the nodes that store it or will store it.
@@ -10,9 +12,14 @@ import java.util.List;
  * @param replicas distinct nodes, in chain order, at least one
  * @param capability grants access to a mount that is limited to an export
  * @param hasDeadReplica whether a further replica is on a dead node, which may return
+ * @param slow the nodes with hard disks, if another replica is on an SSD
  */
 public record ChunkPlacement(
-        ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability, boolean hasDeadReplica) {
+        ChunkId chunk,
+        List<ChunkReplica> replicas,
+        SignedCapability capability,
+        boolean hasDeadReplica,
+        Set<NodeId> slow) {
     public ChunkPlacement {
         replicas = List.copyOf(replicas);
         if (replicas.isEmpty()) {
@@ -22,7 +29,7 @@ public record ChunkPlacement(
 
     /** A placement that lists all replicas. */
     public ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
-        this(chunk, replicas, capability, /* hasDeadReplica= */ false);
+        this(chunk, replicas, capability, /* hasDeadReplica= */ false, Set.of());
     }
 
     /** A placement without a capability. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasCapability it has the xattr security.capability, which writes, truncation and changes of owner remove
  * @param flags changes that they forbid fail with EPERM
  * @param parent the directory that has one of its names; null if it has none, or if that is not recorded
- * @param replicas the replica count of its storage class; 0 for the default of the cluster
+ * @param policy how its contents are stored
  */
 public record Identity(
         InodeId inode,
@@ -47,7 +47,7 @@ public record Identity(
         boolean hasCapability,
         InodeFlags flags,
         @Nullable InodeId parent,
-        int replicas) {
+        StoragePolicy policy) {
     private static final int PERMISSIONS = 07777;
 
     public Identity {
@@ -121,6 +121,6 @@ public record Identity(
                 hasCapability,
                 flags,
                 parent,
-                replicas);
+                policy);
     }
 }

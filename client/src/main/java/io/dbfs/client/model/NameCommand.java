@@ -119,16 +119,16 @@ public sealed interface NameCommand {
      * @param mode as in {@link Create}
      * @param staysUnnamed O_EXCL: it never gets a name
      * @param home the cluster for its contents; null leaves the choice to the supernode
-     * @param replicas the replica count of a file that it will replace, or 0
+     * @param policy that of a file that it will replace, or the default
      */
     record CreateUnnamed(
             InodeId parent,
             int mode,
             boolean staysUnnamed,
             @Nullable ClusterId home,
-            int replicas) implements OfInodes {
+            StoragePolicy policy) implements OfInodes {
         public CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) {
-            this(parent, mode, staysUnnamed, null, 0);
+            this(parent, mode, staysUnnamed, null, StoragePolicy.DEFAULT);
         }
 
         public CreateUnnamed {

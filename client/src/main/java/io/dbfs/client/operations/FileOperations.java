@@ -354,7 +354,7 @@ public final class FileOperations {
         dropCapability(caller, file);
         if (allocation.reserves()
                 && length - file.contents().allocatedBytes()
-                        > statistics.get(file.identity().replicas()).freeBytes()) {
+                        > statistics.get(file.identity().policy().onAnyDisk()).freeBytes()) {
             throw new FsException(Errno.ENOSPC, "fallocate of " + length + " bytes");
         }
         if (allocation.reserves()) {

@@ -9,6 +9,7 @@ import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.SortedNames;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -75,7 +76,9 @@ public record ObjectOperations(
     /** This variant accepts a neighbour that may be in a snapshot. */
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
         return files.createUnnamed(
-                caller, new NameCommand.CreateUnnamed(parent, mode, /* staysUnnamed= */ false, homeOf(neighbour), 0));
+                caller,
+                new NameCommand.CreateUnnamed(
+                        parent, mode, /* staysUnnamed= */ false, homeOf(neighbour), StoragePolicy.DEFAULT));
     }
 
     @Override
@@ -88,10 +91,10 @@ public record ObjectOperations(
     public FileSystem.Created createReplacementBeside(
             Caller caller, InodeId parent, int mode, Optional<Identity> neighbour, InodeId replaced) {
         // A change of the replica count does not invalidate cached attributes.
-        int replicas = supernode.getInodes(List.of(replaced)).stream()
-                .mapToInt(Identity::replicas)
+        StoragePolicy policy = supernode.getInodes(List.of(replaced)).stream()
+                .map(Identity::policy)
                 .findFirst()
-                .orElse(0);
+                .orElse(StoragePolicy.DEFAULT);
         return files.createUnnamed(
                 caller,
                 new NameCommand.CreateUnnamed(
@@ -99,7 +102,7 @@ public record ObjectOperations(
                         mode,
                         /* staysUnnamed= */ false,
                         neighbour.map(ObjectOperations::homeOf).orElse(null),
-                        replicas));
+                        policy));
     }
 
     private static ClusterId homeOf(Identity neighbour) {

@@ -2,6 +2,7 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.model.FilesystemUsage;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Statistics;
@@ -36,9 +37,11 @@ public final class StatfsCache {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns the statistics for files with this number of replicas; 0 stands for the default of the clusters. */
-    public Statistics get(int replicas) {
-        FilesystemUsage usage = usage();
+    /** Returns the statistics for files with this policy. */
+    public Statistics get(StoragePolicy policy) {
+        FilesystemUsage whole = usage();
+        FilesystemUsage usage = whole.byDiskClass().getOrDefault(policy.finalClass(), whole);
+        int replicas = policy.replicas();
         List<Long> byReplicas = usage.freeBytesByReplicas();
         long free = replicas == 0 || replicas > byReplicas.size() ? usage.freeBytes() : byReplicas.get(replicas - 1);
         return new Statistics(usage.totalBytes() - usage.freeBytes() + free, free, usage.inodes());

@@ -6,6 +6,8 @@ import io.dbfs.cluster.capability.LimitedCallers;
 import io.dbfs.cluster.chunk.ChunkControlService;
 import io.dbfs.cluster.chunk.ChunkService;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
+import io.dbfs.cluster.chunk.ServedDisk;
+import io.dbfs.cluster.chunk.ServedDisks;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
@@ -26,6 +28,7 @@ final class ChunkNodes implements AutoCloseable {
     private final List<ChunkStore> stores = new ArrayList<>();
     private final List<ChunkService> services = new ArrayList<>();
     private final List<RpcServer> servers = new ArrayList<>();
+    private final List<ServedDisk> disks = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
 
     ChunkNodes(int count, IntFunction<ChunkStore> storeOf, ChunkServiceOptions options) throws IOException {
@@ -34,12 +37,15 @@ final class ChunkNodes implements AutoCloseable {
             ChunkStore store = storeOf.apply(number);
             stores.add(store);
             RequestsInFlight requests = new RequestsInFlight(System::nanoTime);
+            disks.add(new ServedDisk(self::value, store, options, torn -> {}, () -> true));
+            ServedDisks served = new ServedDisks();
+            served.add(disk(number));
             ChunkService service =
-                    new ChunkService(() -> self, store, channels.wire(), options, LimitedCallers.refused(), requests);
+                    new ChunkService(served, channels.wire(), options, LimitedCallers.refused(), requests);
             services.add(service);
             RpcServer server = RpcServer.start(
                     "127.0.0.1:0",
-                    List.of(new ChunkControlService(() -> self, store, torn -> {}).bindService()),
+                    List.of(new ChunkControlService(served).bindService()),
                     List.of(service),
                     Runnable::run);
             servers.add(server);
@@ -49,6 +55,10 @@ final class ChunkNodes implements AutoCloseable {
 
     ChunkStore store(int number) {
         return stores.get(number - 1);
+    }
+
+    ServedDisk disk(int number) {
+        return disks.get(number - 1);
     }
 
     ChunkService service(int number) {

@@ -23,23 +23,23 @@ class ReadPolicyTest {
 
     @Test
     void replicaOfThisHostComesFirst() {
-        assertEquals(List.of(near, far, farther), order.order(List.of(far, near, farther)));
+        assertEquals(List.of(near, far, farther), order.order(List.of(far, near, farther), Set.of()));
     }
 
     @Test
     void replicaWithFewerReadsOutstandingComesFirst() {
         order.started(far);
-        assertEquals(List.of(farther, far), order.order(List.of(far, farther)));
+        assertEquals(List.of(farther, far), order.order(List.of(far, farther), Set.of()));
         order.ended(far);
-        assertEquals(List.of(far, farther), order.order(List.of(far, farther)));
+        assertEquals(List.of(far, farther), order.order(List.of(far, farther), Set.of()));
     }
 
     @Test
     void replicaThatFailedComesLastForAWhile() {
         order.failed(near);
-        assertEquals(List.of(far, near), order.order(List.of(near, far)));
+        assertEquals(List.of(far, near), order.order(List.of(near, far), Set.of()));
         now.addAndGet(Duration.ofSeconds(6).toNanos());
-        assertEquals(List.of(near, far), order.order(List.of(near, far)));
+        assertEquals(List.of(near, far), order.order(List.of(near, far), Set.of()));
     }
 
     @Test
@@ -69,5 +69,10 @@ class ReadPolicyTest {
         budget.earn();
         assertTrue(budget.spend());
         assertFalse(budget.spend());
+    }
+
+    @Test
+    void aRemoteSsdIsReadBeforeALocalHardDisk() {
+        assertEquals(List.of(far, near), order.order(List.of(near, far), Set.of(near.node())));
     }
 }

@@ -231,7 +231,7 @@ class WireChunkTransportTest {
     @Test
     void aReadIsRetriedIfTheOnlyIntactReplicaMayBeOnADeadNode() {
         ChunkPlacement live = nodes.placement(9, 1);
-        ChunkPlacement chunk = new ChunkPlacement(live.chunk(), live.replicas(), live.capability(), true);
+        ChunkPlacement chunk = new ChunkPlacement(live.chunk(), live.replicas(), live.capability(), true, Set.of());
         Throwable cause =
                 assertThrows(ExecutionException.class, () -> read(chunk, 0, 10)).getCause();
         assertTrue(ChunkTransport.isUnreachable(assertInstanceOf(FsException.class, cause)));
@@ -261,7 +261,7 @@ class WireChunkTransportTest {
         byte[] bytes = random(6, CHUNK_BYTES);
         ChunkUpload upload = transport.open(nodes.placement(30, 1, 2, 3));
         upload.append(ByteBuffer.wrap(bytes, 0, 1 << 20));
-        await(() -> nodes.service(3).uploads() == 1);
+        await(() -> nodes.disk(3).uploads() == 1);
         nodes.stop(2);
         ChunkUploadException failure = assertThrows(ChunkUploadException.class, () -> {
             while (true) {
@@ -269,7 +269,7 @@ class WireChunkTransportTest {
             }
         });
         assertEquals(new NodeId(2), failure.failedNode().orElseThrow());
-        await(() -> nodes.service(1).uploads() == 0 && nodes.service(3).uploads() == 0);
+        await(() -> nodes.disk(1).uploads() == 0 && nodes.disk(3).uploads() == 0);
         assertEquals(0, nodes.store(1).usage().chunks());
         assertEquals(0, nodes.store(3).usage().chunks());
     }
@@ -286,9 +286,9 @@ class WireChunkTransportTest {
     void cancelledUploadLeavesNothing() throws Exception {
         ChunkUpload upload = transport.open(nodes.placement(50, 1, 2));
         upload.append(ByteBuffer.allocate(1 << 20));
-        await(() -> nodes.service(2).uploads() == 1);
+        await(() -> nodes.disk(2).uploads() == 1);
         upload.cancel();
-        await(() -> nodes.service(1).uploads() == 0 && nodes.service(2).uploads() == 0);
+        await(() -> nodes.disk(1).uploads() == 0 && nodes.disk(2).uploads() == 0);
         write(nodes.placement(50, 1, 2), new byte[10]);
     }
 
@@ -296,8 +296,8 @@ class WireChunkTransportTest {
     void idleUploadIsDropped() throws Exception {
         ChunkUpload upload = transport.open(nodes.placement(60, 1, 2));
         upload.append(ByteBuffer.allocate(1 << 16));
-        await(() -> nodes.service(2).uploads() == 1);
-        await(() -> nodes.service(1).uploads() == 0 && nodes.service(2).uploads() == 0);
+        await(() -> nodes.disk(2).uploads() == 1);
+        await(() -> nodes.disk(1).uploads() == 0 && nodes.disk(2).uploads() == 0);
         assertThrows(ExecutionException.class, () -> upload.seal(false).get(60, TimeUnit.SECONDS));
     }
 

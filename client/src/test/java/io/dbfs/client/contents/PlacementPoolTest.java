@@ -15,6 +15,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.LockFence;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -198,7 +199,7 @@ final class PlacementPoolTest {
         }
 
         @Override
-        public ContentsClient withReplicas(int replicas) {
+        public ContentsClient withPolicy(StoragePolicy policy) {
             throw new UnsupportedOperationException();
         }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
@@ -45,7 +46,7 @@ final class PostponedStatsTest {
                         /* hasCapability= */ false,
                         InodeFlags.NONE,
                         directory(number),
-                        0))
+                        StoragePolicy.DEFAULT))
                 .toList();
     }
 

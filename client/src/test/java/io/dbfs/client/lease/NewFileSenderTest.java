@@ -9,6 +9,7 @@ import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
@@ -68,7 +69,7 @@ final class NewFileSenderTest {
                         Intent.NONE,
                         file,
                         new ContentsCommand.Commit(file, data, 0, OptionalLong.empty(), OptionalLong.empty()),
-                        0)
+                        StoragePolicy.DEFAULT)
                 .isPresent());
     }
 

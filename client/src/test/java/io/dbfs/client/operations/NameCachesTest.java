@@ -23,6 +23,7 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.Invalidations;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.model.StoragePolicy;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeFlags;
@@ -89,7 +90,7 @@ final class NameCachesTest {
                 false,
                 InodeFlags.NONE,
                 null,
-                0);
+                StoragePolicy.DEFAULT);
     }
 
     @BeforeEach

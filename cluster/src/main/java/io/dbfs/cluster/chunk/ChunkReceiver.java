@@ -132,10 +132,7 @@ final class ChunkReceiver implements AutoCloseable {
     }
 
     private void start(ChunkWriteBegin begin) {
-        if (begin.getNodeId() != self.value()) {
-            throw new FsException(
-                    Errno.ESTALE, "the request is for node " + begin.getNodeId() + ", but this is " + self);
-        }
+
         String cluster = admit(begin);
         if (begin.getChainCount() > 0) {
             var address = begin.getChain(0);

@@ -5,7 +5,6 @@ import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.NodeId;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.proto.ChunkReadHeader;
@@ -55,10 +54,10 @@ final class ChunkSender {
      *
      * @throws IOException if the client disconnects or stalls
      */
-    void send(NodeId self, ChunkReadRequest request) throws IOException {
+    void send(ChunkReadRequest request) throws IOException {
         ChunkId id = new ChunkId(request.getChunkId());
         try {
-            requireValid(self, id, request);
+            requireValid(id, request);
             if (request.getDescriptorSocketWanted()
                     && client.isWithinHost()
                     && store.file(id).isPresent()) {
@@ -88,11 +87,8 @@ final class ChunkSender {
                 .toByteArray());
     }
 
-    private static void requireValid(NodeId self, ChunkId id, ChunkReadRequest request) {
-        if (request.getNodeId() != self.value()) {
-            throw new FsException(
-                    Errno.ESTALE, "the request is for node " + request.getNodeId() + ", but this is " + self);
-        }
+    private static void requireValid(ChunkId id, ChunkReadRequest request) {
+
         long end = Integer.toUnsignedLong(request.getOffset()) + Integer.toUnsignedLong(request.getLength());
         if (end > ChunkStore.MAX_CHUNK_BYTES) {
             throw new FsException(Errno.EINVAL, "read of chunk " + id + " to " + end);

@@ -3,23 +3,24 @@ package io.dbfs.cluster.chunk;
 import io.dbfs.cluster.capability.LimitedCaller;
 import io.dbfs.cluster.capability.LimitedCaller.Right;
 import io.dbfs.cluster.capability.LimitedCallers;
-import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.log.CurrentOperation;
-import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.CallerAttributes;
 import io.dbfs.proto.ChunkReadRequest;
 import io.dbfs.proto.ChunkRequest;
 import io.dbfs.proto.ChunkWriteBegin;
-import io.dbfs.rpc.bulk.ChunkFailures;
+import io.dbfs.proto.ChunkWriteHeader;
+import io.dbfs.proto.ChunkWriteReply;
 import io.dbfs.rpc.request.RequestsInFlight;
 import io.dbfs.rpc.request.ServedRequest;
 import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import io.dbfs.rpc.wire.WireConnection;
+import io.dbfs.rpc.wire.WireDeadline;
 import io.dbfs.rpc.wire.WireKind;
 import io.dbfs.rpc.wire.WirePool;
 import io.dbfs.rpc.wire.WireService;
@@ -27,22 +28,19 @@ import io.grpc.Attributes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
- * Serves reads and writes of a node's chunks over the wire protocol. Each exchange runs on its connection's thread and blocks for
+ * Serves reads and writes of the chunks on all disks of a process over the wire protocol. Each exchange runs on its connection's thread and blocks for
  * disk and network; the number of concurrent exchanges is bounded. Thread-safe.
  */
 public final class ChunkService implements WireService, AutoCloseable {
     private static final int IDLE_BUFFERS_MAX = 16;
     private static final int DISK_THREAD_IDLE_SECONDS = 10;
 
-    private final Supplier<NodeId> self;
-    private final ChunkStore store;
+    private final ServedDisks disks;
     private final WirePool pool;
     private final ChunkServiceOptions options;
     private final LimitedCallers limitedCallers;
@@ -51,36 +49,28 @@ public final class ChunkService implements WireService, AutoCloseable {
     private final Executor disk;
     private final BufferPool readBuffers;
     private final DescriptorSharing sharing;
-    private final Semaphore uploads;
-    private final Semaphore reads;
-    private final ChunkTraffic traffic = new ChunkTraffic(System::nanoTime);
 
     /**
-     * Creates the service of one node.
+     * Creates the service of one process.
      *
-     * @param self this node's id, which is known only after it has joined
      * @param pool connections to the next nodes of chains
      * @param limitedCallers need a capability for each chunk
      * @param requests those that the process works on
      */
     public ChunkService(
-            Supplier<NodeId> self,
-            ChunkStore store,
+            ServedDisks disks,
             WirePool pool,
             ChunkServiceOptions options,
             LimitedCallers limitedCallers,
             RequestsInFlight requests) {
-        this.self = self;
-        this.store = store;
+        this.disks = disks;
         this.pool = pool;
         this.options = options;
         this.limitedCallers = limitedCallers;
         this.requests = requests;
         this.readBuffers = poolOf(options.readFrameBytes());
         this.disk = diskThreads();
-        this.sharing = new DescriptorSharing(self, store);
-        this.uploads = new Semaphore(options.uploadsMax());
-        this.reads = new Semaphore(options.readsMax(), true);
+        this.sharing = new DescriptorSharing(disks);
     }
 
     private static BufferPool poolOf(int bufferBytes) {
@@ -103,21 +93,6 @@ public final class ChunkService implements WireService, AutoCloseable {
         return WireKind.CHUNKS;
     }
 
-    /** Registers the traffic of chunks. */
-    public void describe(Metrics metrics) {
-        traffic.describe(metrics);
-        metrics.gauge("dbfs_chunk_uploads", "Chunks that are being written to this node.", this::uploads);
-    }
-
-    public ChunkTraffic traffic() {
-        return traffic;
-    }
-
-    /** Number of uploads in progress, as a gauge. */
-    public int uploads() {
-        return options.uploadsMax() - uploads.availablePermits();
-    }
-
     @Override
     public Exchanges open(WireConnection client) {
         Optional<LimitedCaller> limited = client.peer().flatMap(limitedCallers::of);
@@ -131,7 +106,7 @@ public final class ChunkService implements WireService, AutoCloseable {
                     request.hasWrite()
                             ? request.getWrite().getOperation()
                             : request.getRead().getOperation());
-            long began = traffic.exchanges().begin();
+
             try {
                 switch (request.getKindCase()) {
                     case WRITE -> write(client, limited, request.getWrite());
@@ -139,7 +114,7 @@ public final class ChunkService implements WireService, AutoCloseable {
                     case KIND_NOT_SET -> throw new IOException("request of an unknown kind");
                 }
             } finally {
-                traffic.exchanges().end(began);
+
                 long unused = CurrentOperation.set(before);
                 ServedRequest unusedWork = ServedRequest.enter(workBefore);
                 work.end();
@@ -149,28 +124,55 @@ public final class ChunkService implements WireService, AutoCloseable {
 
     private void write(WireConnection client, Optional<LimitedCaller> limited, ChunkWriteBegin begin)
             throws IOException {
-        boolean admitted = uploads.tryAcquire();
-        if (!admitted) {
-            refuse(client);
+        ServedDisk target = disks.find(begin.getNodeId()).orElse(null);
+        if (target == null) {
+            refuse(client, begin, disks.absent(begin.getNodeId()));
+            skipChunk(client);
             return;
         }
-        ChunkReceiver.Parts parts =
-                new ChunkReceiver.Parts(self.get(), store, pool, pieces, disk, options.stallTimeout(), limitedCallers);
+        if (!target.uploads.tryAcquire()) {
+            FsException busy = new FsException(Errno.EBUSY, target.limits.uploadsMax() + " uploads are in progress");
+            refuse(client, begin, busy);
+            throw new IOException(busy.getMessage());
+        }
+        long began = target.traffic().exchanges().begin();
+        ChunkReceiver.Parts parts = new ChunkReceiver.Parts(
+                new NodeId(begin.getNodeId()),
+                target.store,
+                pool,
+                pieces,
+                disk,
+                options.stallTimeout(),
+                limitedCallers);
         try (ChunkReceiver receiver = new ChunkReceiver(parts, client, limited, begin)) {
             try {
                 receiver.receive(begin);
             } finally {
-                traffic.received().add(receiver.receivedBytes());
+                target.traffic().received().add(receiver.receivedBytes());
             }
         } finally {
-            uploads.release();
+            target.traffic().exchanges().end(began);
+            target.uploads.release();
         }
     }
 
-    private void refuse(WireConnection client) throws IOException {
-        FsException busy = new FsException(Errno.EBUSY, options.uploadsMax() + " uploads are in progress");
-        client.send(ChunkFailures.reply(self.get(), busy).toByteArray());
-        throw new IOException(busy.getMessage());
+    private static void refuse(WireConnection client, ChunkWriteBegin begin, FsException reason) throws IOException {
+        client.send(ChunkWriteReply.newBuilder()
+                .setRefusal(Refusals.of(reason))
+                .setFailedNode(begin.getNodeId())
+                .build()
+                .toByteArray());
+    }
+
+    /** Closing the connection while the client is still sending could discard the refusal. */
+    private void skipChunk(WireConnection client) throws IOException {
+        WireDeadline deadline = client.within(options.stallTimeout());
+        try (deadline) {
+            byte[] header;
+            do {
+                header = client.receive();
+            } while (header != null && !ChunkWriteHeader.parseFrom(header).hasSeal());
+        }
     }
 
     private void read(WireConnection client, Optional<LimitedCaller> limited, ChunkReadRequest request)
@@ -191,20 +193,38 @@ public final class ChunkService implements WireService, AutoCloseable {
     }
 
     private void read(WireConnection client, ChunkReadRequest request) throws IOException {
-        if (!isAdmitted()) {
-            ChunkSender.refuse(client, new FsException(Errno.EBUSY, options.readsMax() + " reads are in progress"));
+        ServedDisk source = disks.find(request.getNodeId()).orElse(null);
+        if (source == null) {
+            ChunkSender.refuse(client, disks.absent(request.getNodeId()));
             return;
         }
+        if (!isAdmitted(source)) {
+            ChunkSender.refuse(
+                    client,
+                    new FsException(
+                            disks.hasSeveral() ? Errno.EAGAIN : Errno.EBUSY,
+                            source.limits.readsMax() + " reads are in progress"));
+            return;
+        }
+        long began = source.traffic().exchanges().begin();
         try {
-            new ChunkSender(store, readBuffers, options, client, sharing, traffic.sent()).send(self.get(), request);
+            new ChunkSender(
+                            source.store,
+                            readBuffers,
+                            options,
+                            client,
+                            sharing,
+                            source.traffic().sent())
+                    .send(request);
         } finally {
-            reads.release();
+            source.traffic().exchanges().end(began);
+            source.reads.release();
         }
     }
 
-    private boolean isAdmitted() {
+    private boolean isAdmitted(ServedDisk source) {
         try {
-            return reads.tryAcquire(options.readWait().toMillis(), TimeUnit.MILLISECONDS);
+            return source.reads.tryAcquire(options.readWait().toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -25,4 +25,9 @@ public record ChunkServiceOptions(
     public static ChunkServiceOptions defaults() {
         return new ChunkServiceOptions(UPLOADS_MAX, READS_MAX, READ_WAIT, READ_FRAME_BYTES, STALL_TIMEOUT);
     }
+
+    /** Returns the settings for one of many disks, whose buffers and threads add up. */
+    public static ChunkServiceOptions ofFurtherDisk() {
+        return new ChunkServiceOptions(UPLOADS_MAX / 4, READS_MAX / 4, READ_WAIT, READ_FRAME_BYTES, STALL_TIMEOUT);
+    }
 }

@@ -1,11 +1,9 @@
 package io.dbfs.cluster.chunk;
 
 import io.dbfs.cluster.chunk.store.ChunkFile;
-import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.NodeId;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.natives.NativeException;
@@ -26,7 +24,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +40,7 @@ final class DescriptorServer implements AutoCloseable {
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(5);
     private static final int ROOT = 0;
 
-    private final Supplier<NodeId> self;
-    private final ChunkStore store;
+    private final ServedDisks disks;
     private final int user = ProcessUser.id();
     private final DescriptorSocket address;
     private final UnixListener listener;
@@ -57,9 +53,8 @@ final class DescriptorServer implements AutoCloseable {
      *
      * @throws NativeException if the system has no more sockets
      */
-    DescriptorServer(Supplier<NodeId> self, ChunkStore store) throws NativeException {
-        this.self = self;
-        this.store = store;
+    DescriptorServer(ServedDisks disks) throws NativeException {
+        this.disks = disks;
         address = DescriptorSocket.newBuilder()
                 .setName("dbfs-" + UUID.randomUUID())
                 .setUid(user)
@@ -155,12 +150,11 @@ final class DescriptorServer implements AutoCloseable {
     }
 
     private ChunkFile find(DescriptorRequest request) {
-        if (request.getNodeId() != self.get().value()) {
-            throw new FsException(
-                    Errno.ESTALE, "the request is for node " + request.getNodeId() + ", but this is " + self.get());
-        }
+
         ChunkId id = new ChunkId(request.getChunkId());
-        return store.file(id)
+        return disks.require(request.getNodeId())
+                .store
+                .file(id)
                 .orElseThrow(() -> new FsException(Errno.ENOENT, "chunk " + id + " is not stored in a file"));
     }
 

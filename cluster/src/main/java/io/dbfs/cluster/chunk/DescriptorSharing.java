@@ -1,13 +1,10 @@
 package io.dbfs.cluster.chunk;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.cluster.chunk.store.ChunkStore;
-import io.dbfs.common.NodeId;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.natives.NativeException;
 import io.dbfs.proto.DescriptorSocket;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +16,7 @@ import org.slf4j.LoggerFactory;
 final class DescriptorSharing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DescriptorSharing.class);
 
-    private final Supplier<NodeId> self;
-    private final ChunkStore store;
+    private final ServedDisks disks;
 
     @GuardedBy("this")
     private boolean begun;
@@ -31,9 +27,8 @@ final class DescriptorSharing implements AutoCloseable {
     @GuardedBy("this")
     private @Nullable DescriptorServer server;
 
-    DescriptorSharing(Supplier<NodeId> self, ChunkStore store) {
-        this.self = self;
-        this.store = store;
+    DescriptorSharing(ServedDisks disks) {
+        this.disks = disks;
     }
 
     /** Returns the server's address; empty while it is starting or if it is not supported. Does not block. */
@@ -47,7 +42,7 @@ final class DescriptorSharing implements AutoCloseable {
 
     private void start() {
         try {
-            keep(new DescriptorServer(self, store));
+            keep(new DescriptorServer(disks));
         } catch (NativeException | LinkageError e) {
             // There is no library for this CPU architecture, or the temporary directory does not allow loading one.
             LOG.info("short-circuit local reads are disabled: {}", e.toString());

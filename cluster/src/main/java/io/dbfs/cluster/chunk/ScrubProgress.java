@@ -42,6 +42,13 @@ public final class ScrubProgress {
 
     private final Set<Long> waiting;
     private boolean changed;
+    private volatile MountCheck mounted = () -> {};
+
+    /** Fails if the directory's disk is no longer mounted. */
+    @FunctionalInterface
+    public interface MountCheck {
+        void require() throws IOException;
+    }
 
     private ScrubProgress(@Nullable Path file, ScrubRecord record) {
         this.file = file;
@@ -58,6 +65,12 @@ public final class ScrubProgress {
     public static ScrubProgress load(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         return new ScrubProgress(file, Files.exists(file) ? read(file) : ScrubRecord.getDefaultInstance());
+    }
+
+    /** Runs a check before each write of the file. Returns this. */
+    public ScrubProgress guardedBy(MountCheck check) {
+        mounted = check;
+        return this;
     }
 
     /** Returns progress that is not persisted. */
@@ -222,6 +235,7 @@ public final class ScrubProgress {
             return;
         }
         try {
+            mounted.require();
             DurableFiles.write(file, TextFormat.printer().printToString(record));
         } catch (IOException e) {
             LOG.warn("the position of the scrub could not be stored in {}: {}", file, e.toString());

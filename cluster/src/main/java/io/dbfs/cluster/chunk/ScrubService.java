@@ -1,10 +1,8 @@
 package io.dbfs.cluster.chunk;
 
-import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.NodeId;
 import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetScrubReply;
 import io.dbfs.proto.GetScrubRequest;
@@ -16,113 +14,125 @@ import io.dbfs.proto.VerifyChunksReply;
 import io.dbfs.proto.VerifyChunksRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 
 /** Serves administrators: begins a pass, describes passes, and verifies single chunks. Thread-safe. */
 public final class ScrubService extends ScrubGrpc.ScrubImplBase {
     /** Largest number of chunks in one request. */
     static final int CHUNKS_MAX = 16;
 
-    private final Supplier<NodeId> self;
-    private final ChunkStore store;
-    private final ScrubProgress progress;
-    private final CopyVerifier verifier;
-    private final IntConsumer charge;
-    private final Executor workers;
+    private final ServedDisks disks;
     private final InstantSource clock;
-    private final AtomicBoolean verifying = new AtomicBoolean();
+    private final Map<ServedDisk, Target> targets = new ConcurrentHashMap<>();
+    private final Set<Integer> verifying = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates the service.
+     * The parts that scrub one disk.
      *
-     * @param self this node's id, which is known only after it has joined
      * @param charge is given the number of bytes before each piece that is read; does not block
      * @param workers runs verifications, one at a time
      */
-    public ScrubService(
-            Supplier<NodeId> self,
-            ChunkStore store,
-            ScrubProgress progress,
-            CopyVerifier verifier,
-            IntConsumer charge,
-            Executor workers,
-            InstantSource clock) {
-        this.self = self;
-        this.store = store;
-        this.progress = progress;
-        this.verifier = verifier;
-        this.charge = charge;
-        this.workers = workers;
+    public record Target(ScrubProgress progress, CopyVerifier verifier, IntConsumer charge, Executor workers) {}
+
+    public ScrubService(ServedDisks disks, InstantSource clock) {
+        this.disks = disks;
         this.clock = clock;
+    }
+
+    public void add(ServedDisk disk, Target target) {
+        targets.put(disk, target);
+    }
+
+    public void remove(ServedDisk disk) {
+        targets.remove(disk);
     }
 
     @Override
     public void startScrub(StartScrubRequest request, StreamObserver<StartScrubReply> responses) {
-        Refusal refusal = refusal(request.getNodeId());
-        StartScrubReply.Builder reply = StartScrubReply.newBuilder().setRefusal(refusal);
-        if (!Refusals.refused(refusal)) {
-            reply.setBeganMillis(progress.begin(clock.instant()).toEpochMilli());
-        }
-        reply(responses, reply.build());
+        StartScrubReply.Builder reply = StartScrubReply.newBuilder();
+        call(
+                request.getNodeId(),
+                (disk, target) -> reply(
+                        responses,
+                        reply.setBeganMillis(
+                                        target.progress().begin(clock.instant()).toEpochMilli())
+                                .build()),
+                refusal -> reply(responses, reply.setRefusal(refusal).build()));
     }
 
     @Override
     public void getScrub(GetScrubRequest request, StreamObserver<GetScrubReply> responses) {
-        reply(
-                responses,
-                progress.describe()
-                        .setRefusal(refusal(request.getNodeId()))
-                        .setChunkBytes(store.usage().bytes())
-                        .build());
+        call(
+                request.getNodeId(),
+                (disk, target) -> reply(
+                        responses,
+                        target.progress()
+                                .describe()
+                                .setChunkBytes(disk.store.usage().bytes())
+                                .build()),
+                refusal -> reply(
+                        responses,
+                        GetScrubReply.newBuilder().setRefusal(refusal).build()));
     }
 
     @Override
     public void verifyChunks(VerifyChunksRequest request, StreamObserver<VerifyChunksReply> responses) {
-        Refusal refusal = refusal(request.getNodeId());
-        if (Refusals.refused(refusal)) {
-            reply(responses, refused(refusal));
-        } else if (request.getChunkIdsCount() > CHUNKS_MAX) {
+        call(
+                request.getNodeId(),
+                (disk, target) -> begin(target, request, responses),
+                refusal -> reply(responses, refused(refusal)));
+    }
+
+    private void call(int node, BiConsumer<ServedDisk, Target> work, Consumer<Refusal> refused) {
+        disks.call(
+                node,
+                disk -> Optional.ofNullable(targets.get(disk))
+                        .ifPresentOrElse(
+                                target -> work.accept(disk, target),
+                                () -> refused.accept(Refusals.of(disks.absent(node)))),
+                refused);
+    }
+
+    private void begin(Target target, VerifyChunksRequest request, StreamObserver<VerifyChunksReply> responses) {
+        if (request.getChunkIdsCount() > CHUNKS_MAX) {
             reply(
                     responses,
                     refused(Refusals.of(
                             Errno.EINVAL,
                             "chunks: " + request.getChunkIdsCount() + " (expected: at most " + CHUNKS_MAX + ")")));
-        } else if (!verifying.compareAndSet(false, true)) {
-            reply(responses, refused(Refusals.of(Errno.EAGAIN, "the node is verifying other chunks; try again")));
-        } else {
-            begin(request, responses);
+            return;
         }
-    }
-
-    private void begin(VerifyChunksRequest request, StreamObserver<VerifyChunksReply> responses) {
+        if (!verifying.add(request.getNodeId())) {
+            reply(responses, refused(Refusals.of(Errno.EAGAIN, "the node is verifying other chunks; try again")));
+            return;
+        }
         try {
-            workers.execute(() -> reply(responses, verify(request)));
+            target.workers().execute(() -> reply(responses, verify(target, request)));
         } catch (RejectedExecutionException busy) {
-            verifying.set(false);
+            verifying.remove(request.getNodeId());
             reply(responses, refused(Refusals.of(Errno.EAGAIN, "the node is too busy; try again")));
         }
     }
 
-    private VerifyChunksReply verify(VerifyChunksRequest request) {
+    private VerifyChunksReply verify(Target target, VerifyChunksRequest request) {
         VerifyChunksReply.Builder reply = VerifyChunksReply.newBuilder();
         try {
-            request.getChunkIdsList().forEach(id -> reply.addStates(verifier.verify(new ChunkId(id), charge)));
+            request.getChunkIdsList()
+                    .forEach(id -> reply.addStates(target.verifier().verify(new ChunkId(id), target.charge())));
             return reply.build();
         } catch (FsException failure) {
             return refused(Refusals.of(failure));
         } finally {
-            verifying.set(false);
+            verifying.remove(request.getNodeId());
         }
-    }
-
-    private Refusal refusal(int node) {
-        return node == self.get().value()
-                ? Refusal.getDefaultInstance()
-                : Refusals.of(Errno.ESTALE, "the request is for node n" + node + ", but this is " + self.get());
     }
 
     private static VerifyChunksReply refused(Refusal refusal) {

@@ -7,6 +7,7 @@ import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Refusals;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.Command;
 import io.dbfs.machine.FeatureLevel;
@@ -125,6 +126,8 @@ public final class ContentsMachine implements StateMachine {
             case SET_NODE_STATE -> NodeCommands.setState(state, command.getSetNodeState());
             case SET_MAINTENANCE -> NodeCommands.setMaintenance(state, command.getSetMaintenance());
             case SET_ZONE -> NodeCommands.setZone(state, command.getSetZone());
+            case SET_DISK -> NodeCommands.setDisk(state, command.getSetDisk());
+            case RETIRE_REPLICA -> NodeCommands.retire(state, command.getRetireReplica());
             case REMOVE_NODE -> NodeCommands.remove(state, command.getRemoveNode());
             case REFRESH_CHUNKS -> ReplicaCommands.refresh(state, command.getRefreshChunks());
             case CHANGE_REPLICAS -> ReplicaCommands.change(state, command.getChangeReplicas());
@@ -135,6 +138,10 @@ public final class ContentsMachine implements StateMachine {
             case INDEX_SPACE -> SpaceIndex.advance(state);
             case SET_REPLICAS -> Reclassification.setReplicas(state, command.getSetReplicas());
             case SET_FILE_CLASSES -> Reclassification.setClasses(state, command.getSetFileClasses());
+            case SET_DISK_POLICY ->
+                state.cluster()
+                        .setDisks(
+                                StorageClasses.of(0, command.getSetDiskPolicy()).getDisks());
             case RECLASSIFY -> Reclassification.advance(state, command.getReclassify());
             case ABANDON_CHUNKS -> Abandon.apply(state, command.getAbandonChunks());
             case FORGET_ABANDONED -> Abandon.forget(state);

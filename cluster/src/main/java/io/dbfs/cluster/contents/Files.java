@@ -8,6 +8,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.ContentsOutcome;
@@ -32,7 +33,7 @@ public final class Files {
                     .setMtimeNanos(mtimeNanos);
             return created;
         });
-        if (state.writerClass().getReplicas() != 0
+        if (!StorageClasses.isDefault(state.writerClass())
                 && !file.getAttributesOrBuilder().hasStorageClass()) {
             Reclassification.setClass(state, file, state.writerClass());
         }

@@ -11,6 +11,8 @@ import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
 import io.dbfs.proto.RemoveNode;
+import io.dbfs.proto.RetireReplicaRequest;
+import io.dbfs.proto.SetDisk;
 import io.dbfs.proto.SetMaintenance;
 import io.dbfs.proto.SetNodeState;
 import io.dbfs.proto.SetZone;
@@ -28,8 +30,11 @@ final class NodeCommands {
         requireSameNode(existing, request);
         int id = existing == null ? nextId(state) : existing.getNodeId();
         NodeRecord before = existing == null ? NodeRecord.getDefaultInstance() : existing;
-        state.putNode(NodeRecord.newBuilder()
-                .setNodeId(id)
+        NodeRecord.Builder joined = NodeRecord.newBuilder();
+        if (before.hasDisk()) {
+            joined.setDisk(before.getDisk());
+        }
+        state.putNode(joined.setNodeId(id)
                 .setName(request.getName())
                 .setAddress(request.getAddress())
                 .setRaftAddress(request.getRaftAddress())
@@ -67,6 +72,18 @@ final class NodeCommands {
     static void setZone(ContentsState state, SetZone command) {
         state.putNode(require(state, command.getNodeId()).toBuilder()
                 .setZone(command.getZone())
+                .build());
+    }
+
+    static void setDisk(ContentsState state, SetDisk command) {
+        state.putNode(require(state, command.getNodeId()).toBuilder()
+                .setDisk(command.getDisk())
+                .build());
+    }
+
+    static void retire(ContentsState state, RetireReplicaRequest command) {
+        state.putNode(require(state, command.getNodeId()).toBuilder()
+                .setRetiring(true)
                 .build());
     }
 
@@ -109,11 +126,16 @@ final class NodeCommands {
                     "node " + request.getName() + " claims to be n" + request.getNodeId() + " (expected: n" + existingId
                             + ")");
         }
-        if (existing != null
-                && request.getNodeId() == 0
-                && !existing.getRaftAddress().equals(request.getRaftAddress())) {
+        if (existing == null || request.getNodeId() != 0) {
+            return;
+        }
+        boolean isFurtherDisk = existing.getRaftAddress().isEmpty();
+        if (!existing.getRaftAddress().equals(request.getRaftAddress())
+                || (isFurtherDisk && !existing.getAddress().equals(request.getAddress()))) {
             throw new FsException(
-                    Errno.EEXIST, "node name " + request.getName() + " is taken by " + existing.getRaftAddress());
+                    Errno.EEXIST,
+                    "node name " + request.getName() + " is taken by "
+                            + (isFurtherDisk ? existing.getAddress() : existing.getRaftAddress()));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.Candidate;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.member.NodeMonitor;
+import io.dbfs.cluster.member.WantedClass;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.ReplicaLimits;
@@ -11,6 +12,7 @@ import io.dbfs.machine.ReservedIds;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.Placement;
 import io.dbfs.proto.StorageClass;
 import java.util.Comparator;
@@ -34,8 +36,8 @@ final class Allocator {
     private final Supplier<ContentsRecord> cluster;
     private final BooleanSupplier reclaim;
 
-    /** The number of nodes that a chain should have, and must have. */
-    private record Copies(int wanted, int minimum) {}
+    /** The number of nodes that a chain should have, and must have, and their preferred class. */
+    private record Copies(int wanted, int minimum, DiskClass diskClass) {}
 
     /**
      * @param cluster the cluster's record, which has the numbers of replicas
@@ -76,7 +78,10 @@ final class Allocator {
             }
             StorageClass storage = request.getStorageClass();
             ReplicaLimits.requireValid(storage.getReplicas());
-            Copies copies = new Copies(ReplicaCounts.of(record, storage), ReplicaCounts.minimum(record, storage));
+            Copies copies = new Copies(
+                    ReplicaCounts.of(record, storage),
+                    ReplicaCounts.minimum(record, storage),
+                    WantedClass.ofNew(record, storage, request.getPack()));
             PlacementSize size = size(nodes.candidates(), copies, request);
             AllocateReply.Builder reply = AllocateReply.newBuilder()
                     .setChunkSizeBytes(size.chunkBytes())
@@ -109,7 +114,8 @@ final class Allocator {
 
     private List<Candidate> chain(
             List<Candidate> candidates, Copies copies, int bytes, Set<Integer> avoid, String nearHost) {
-        return policy.choose(candidates, copies.wanted(), copies.minimum(), bytes, avoid, nearHost);
+        return policy.preferring(copies.diskClass())
+                .choose(candidates, copies.wanted(), copies.minimum(), bytes, avoid, nearHost);
     }
 
     private Placement place(long chunk, List<Candidate> chain, int bytes) {

@@ -2,6 +2,8 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
+import io.dbfs.cluster.member.WantedClass;
+import io.dbfs.proto.DiskClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +20,26 @@ final class ChainPolicy {
     private static final double NEAR_FREE_SHARE = 0.5;
 
     private final RandomGenerator random;
+    private final DiskClass wanted;
 
     ChainPolicy(RandomGenerator random) {
+        this(random, WantedClass.ANY);
+    }
+
+    private ChainPolicy(RandomGenerator random, DiskClass wanted) {
         this.random = random;
+        this.wanted = wanted;
+    }
+
+    /** Returns a policy that prefers a disk class, but never at the cost of a failure domain. */
+    ChainPolicy preferring(DiskClass diskClass) {
+        return new ChainPolicy(random, diskClass);
+    }
+
+    private List<Candidate> preferred(List<Candidate> from) {
+        List<Candidate> suitable =
+                from.stream().filter(candidate -> candidate.suits(wanted)).toList();
+        return suitable.isEmpty() ? from : suitable;
     }
 
     /**
@@ -46,9 +65,11 @@ final class ChainPolicy {
     }
 
     private void takeNear(List<Candidate> open, List<Candidate> chain, String nearHost) {
-        double averageFree =
-                open.stream().mapToLong(Candidate::freeBytes).average().orElse(0);
-        List<Candidate> near = open.stream()
+        double averageFree = preferred(open).stream()
+                .mapToLong(Candidate::freeBytes)
+                .average()
+                .orElse(0);
+        List<Candidate> near = preferred(open).stream()
                 .filter(candidate -> candidate.domain().host().equalsIgnoreCase(nearHost))
                 .filter(candidate -> candidate.freeBytes() >= averageFree * NEAR_FREE_SHARE)
                 .toList();
@@ -61,7 +82,7 @@ final class ChainPolicy {
 
     private void take(List<Candidate> from, List<Candidate> chain, int copies) {
         while (chain.size() < copies && !from.isEmpty()) {
-            Candidate drawn = draw(farthest(from, chain));
+            Candidate drawn = draw(preferred(farthest(from, chain)));
             from.remove(drawn);
             chain.add(drawn);
         }

@@ -5,6 +5,7 @@ import io.dbfs.cluster.member.ApiLocator;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.LeaderSettings;
+import io.dbfs.cluster.member.LearnerPolicy;
 import io.dbfs.cluster.member.Maintenance;
 import io.dbfs.cluster.member.NodeLifecycle;
 import io.dbfs.cluster.member.NodeMonitor;
@@ -37,6 +38,7 @@ import io.dbfs.raft.backup.ReleasePause;
 import io.dbfs.support.invalidation.InvalidationService;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.ServerServiceDefinition;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -66,6 +68,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final LeaderSettings settings;
     private final LeaderSpace space;
     private final LongSupplier nanoClock;
+    private final InstantSource wallClock;
     private final Supplier<UUID> uuids;
     private final Supplier<String> systemId;
     private final NodeMonitor nodes;
@@ -125,6 +128,7 @@ public final class ClusterLeader implements AutoCloseable {
         this.group = group;
         this.settings = settings;
         nanoClock = time.monotonic();
+        wallClock = time.wallClock();
         this.uuids = uuids;
         nodes = new NodeMonitor(nanoClock, settings.suspectAfter(), settings.deadAfter(), settings.restartTimeout());
         ChunkIds chunkIds = new ChunkIds(group);
@@ -214,6 +218,9 @@ public final class ClusterLeader implements AutoCloseable {
         space.tick();
         spread.tick();
         replicaChanges.tick();
+        try (ContentsView view = group.openView()) {
+            copies.scanClasses(view, wallClock.instant());
+        }
         maintenance.tick();
         lifecycle.tick();
         audits.tick().ifPresent(this::propose);
@@ -249,7 +256,8 @@ public final class ClusterLeader implements AutoCloseable {
         return VoterPolicy.next(
                 VoterPolicy.deferring(nodes.peers(), group.group().learnersBehind()),
                 group.group().members(),
-                group.group().leadership().leaderRaftAddress());
+                group.group().leadership().leaderRaftAddress(),
+                LearnerPolicy.at(group.group().featureLevel()));
     }
 
     /** Whether this process leads and has finished initializing its term. */
@@ -325,6 +333,11 @@ public final class ClusterLeader implements AutoCloseable {
     /** Completes when the mirror has what was committed before, if clients are to wait for that. */
     CompletableFuture<Void> copied() {
         return copied.await();
+    }
+
+    /** Returns the number of chunks that cannot move to the disk class of their policy. */
+    public long overflowedChunks() {
+        return copies.overflowed();
     }
 
     public LostChunks lostChunks() {

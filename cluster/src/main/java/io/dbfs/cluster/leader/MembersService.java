@@ -18,6 +18,7 @@ import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ConfirmChunksReply;
 import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.DrainReply;
 import io.dbfs.proto.DrainRequest;
 import io.dbfs.proto.Health;
@@ -36,6 +37,8 @@ import io.dbfs.proto.MaintainRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.RetireReplicaReply;
+import io.dbfs.proto.RetireReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.RewriteReply;
 import io.dbfs.proto.SetFileClassesRequest;
@@ -158,6 +161,26 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     }
 
     @Override
+    public void setDiskPolicy(DiskPolicy request, StreamObserver<SetReplicasReply> observer) {
+        replies.send(
+                "change of the disk policy",
+                whenReady(() -> leader.replicaChanges().set(request)),
+                SetReplicasReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
+    public void retireReplica(RetireReplicaRequest request, StreamObserver<RetireReplicaReply> observer) {
+        replies.send(
+                "retirement of n" + request.getNodeId(),
+                whenReady(() -> CompletableFuture.completedFuture(RetireReplicaReply.newBuilder()
+                        .setDone(admission.retire(request.getNodeId()))
+                        .build())),
+                RetireReplicaReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
     public void stopping(StoppingRequest request, StreamObserver<StoppingReply> observer) {
         replies.send(
                 "stopping of n" + request.getNodeId(),
@@ -230,8 +253,12 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         }
         // Validate the addresses, because every later leader parses them.
         HostPort.require(request.getAddress());
-        HostPort.require(request.getRaftAddress());
         requireNotRunningElsewhere(request);
+        if (request.getRaftAddress().isEmpty()) {
+            admission.admitFurtherDisk(request);
+        } else {
+            HostPort.require(request.getRaftAddress());
+        }
         return group.propose(LeaderCommands.join(request)).thenApply(outcome -> {
             Refusals.check(outcome.getRefusal());
             leader.refreshNodes();
@@ -282,6 +309,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         return reply.toBuilder()
                 .setCheckChunks(reply.getCheckChunks() || isUnchecked(node))
                 .setLeaving(stateOf(node) == NodeState.LEAVING)
+                .addAllVoters(admission.votersFor(node))
                 .build();
     }
 
@@ -300,6 +328,12 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         // Replicas of the previous release do not know the command.
         if (inAnotherZone && group.group().featureLevel() >= FeatureLevel.LOCAL_DECISIONS) {
             commands.add(LeaderCommands.zone(request.getNodeId(), request.getZone()));
+        }
+        if (group.group().featureLevel() >= FeatureLevel.RELEASE_0_4
+                && nodes.record(request.getNodeId())
+                        .filter(node -> !node.getDisk().equals(request.getDisk()))
+                        .isPresent()) {
+            commands.add(LeaderCommands.disk(request.getNodeId(), request.getDisk()));
         }
         return commands;
     }

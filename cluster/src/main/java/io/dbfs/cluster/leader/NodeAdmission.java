@@ -17,6 +17,7 @@ import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DrainReply;
 import io.dbfs.proto.DrainRequest;
 import io.dbfs.proto.Health;
+import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.LeaveReply;
 import io.dbfs.proto.LeaveRequest;
 import io.dbfs.proto.ListNodesReply;
@@ -109,6 +110,67 @@ final class NodeAdmission {
         });
     }
 
+    /** Starts to remove a node's replica from the Raft group, and returns whether that is complete. */
+    boolean retire(int id) {
+        requireFurtherDisks();
+        NodeRecord node = require(id);
+        if (node.getRaftAddress().isEmpty()) {
+            return true;
+        }
+        if (!node.getRetiring()) {
+            if (nodes.records().stream()
+                    .noneMatch(other ->
+                            other.getNodeId() != id && !other.getRaftAddress().isEmpty() && !other.getRetiring())) {
+                throw new FsException(
+                        Errno.EBUSY,
+                        "node " + node.getName()
+                                + " has the last replica of the metadata (expected: add a node first)");
+            }
+            leader.propose(LeaderCommands.retire(id));
+            return false;
+        }
+        return !isMember(node);
+    }
+
+    /** Refuses a further disk of a process until the replica that it may have had has left the Raft group. */
+    void admitFurtherDisk(JoinRequest request) {
+        requireFurtherDisks();
+        boolean isKnown = request.getClusterUuid()
+                        .equals(group.readNow(ContentsView::cluster).getClusterUuid())
+                && nodes.record(request.getNodeId())
+                        .filter(node -> node.getName().equals(request.getName()))
+                        .isPresent();
+        if (isKnown && !retire(request.getNodeId())) {
+            throw new FsException(
+                    Errno.EAGAIN, "the replica of node " + request.getName() + " has not left the Raft group yet");
+        }
+    }
+
+    private void requireFurtherDisks() {
+        if (group.group().featureLevel() < FeatureLevel.RELEASE_0_4) {
+            throw new FsException(
+                    Errno.EOPNOTSUPP,
+                    "several disks in one process require a finalized upgrade: dbfs upgrade finalize");
+        }
+    }
+
+    private boolean isMember(NodeRecord node) {
+        return group.group().members().stream()
+                .anyMatch(member -> member.raftAddress().equals(node.getRaftAddress()));
+    }
+
+    /** Returns the API addresses of the voters for a node that does not learn the leader from Raft, and otherwise none. */
+    List<String> votersFor(int id) {
+        if (group.group().featureLevel() < FeatureLevel.RELEASE_0_4 || isMember(require(id))) {
+            return List.of();
+        }
+        List<Member> members = group.group().members();
+        return nodes.records().stream()
+                .filter(node -> members.contains(Member.voter(node.getRaftAddress())))
+                .map(NodeRecord::getAddress)
+                .toList();
+    }
+
     CompletableFuture<StoppingReply> stopping(StoppingRequest request) {
         NodeRecord node = require(request.getNodeId());
         return change(LeaderCommands.automatic(
@@ -136,7 +198,8 @@ final class NodeAdmission {
         for (ListedNode.Builder node : nodes.listed()) {
             String raft = node.getRecord().getRaftAddress();
             reply.addNodes(node.setVotes(members.contains(Member.voter(raft)))
-                    .setLeads(raft.equals(leading))
+                    .setLeads(!raft.isEmpty() && raft.equals(leading))
+                    .setOutsideGroup(!isMember(node.getRecord()))
                     .setMaintenanceMillis(maintenance.leftMillis(node.getRecord()))
                     .setHoldsChunks(group.readNow(
                             view -> view.holdsChunks(node.getRecord().getNodeId()))));
@@ -165,10 +228,7 @@ final class NodeAdmission {
                 peers.stream()
                         .filter(peer -> members.contains(Member.voter(peer.raftAddress())))
                         .toList(),
-                peers.stream()
-                        .filter(peer -> peer.raftAddress().equals(node.getRaftAddress()))
-                        .findFirst()
-                        .orElseThrow());
+                nodes.peer(id));
     }
 
     /** Number of chunks without a replica on any other readable node. */

@@ -1,13 +1,16 @@
 package io.dbfs.cluster.leader;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +35,13 @@ final class PackBatch {
      * @param replicas the number that the file needs
      * @param sources the packs that some of them are in now
      */
-    record Pieces(long inode, long version, int replicas, List<Extent> extents, Collection<ChunkInfo> sources) {
+    record Pieces(
+            long inode,
+            long version,
+            int replicas,
+            DiskPolicy disks,
+            List<Extent> extents,
+            Collection<ChunkInfo> sources) {
         long bytes() {
             return extents.stream().mapToLong(Extent::getLength).sum();
         }
@@ -59,10 +68,10 @@ final class PackBatch {
 
     /** Returns the class of the file that needs the most replicas. */
     StorageClass storageClass() {
-        return StorageClass.newBuilder()
-                .setReplicas(
-                        files.values().stream().mapToInt(Pieces::replicas).max().orElse(0))
-                .build();
+        return files.values().stream()
+                .max(Comparator.comparingInt(Pieces::replicas))
+                .map(file -> StorageClasses.of(file.replicas(), file.disks()))
+                .orElseThrow();
     }
 
     /** The first file always fits. */

@@ -64,6 +64,7 @@ final class PackWriter {
         AllocateReply reply = await(allocator.apply(AllocateRequest.newBuilder()
                 .setCount(1)
                 .setBytes(bytes)
+                .setPack(true)
                 .setStorageClass(storage)
                 .build()));
         if (reply.getPlacementsCount() == 0) {

@@ -14,12 +14,14 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class Packer {
     private static final int WHOLE_FILE_BYTES_MAX = 128 << 10;
 
     private static final int PAGE = 256;
+    private static final int BATCHES_MAX = 4;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final ContentsGroup group;
@@ -54,7 +57,10 @@ final class Packer {
     private final PackWriter writer;
     private final int packBytes;
     private final BooleanSupplier isActive;
-    private PackBatch batch;
+
+    /** Files with different disk policies do not share a pack. */
+    private final Map<DiskPolicy, PackBatch> batches = new LinkedHashMap<>();
+
     private Instant lastPass = Instant.EPOCH;
     private long servedRequests;
     private boolean hasFailed;
@@ -73,7 +79,6 @@ final class Packer {
         this.writer = writer;
         this.packBytes = Math.min(PACK_BYTES_MAX, chunkSizeBytes);
         this.isActive = isActive;
-        this.batch = new PackBatch(packBytes);
     }
 
     /** Makes a pass if one is due. Called about once a second; may take hours. */
@@ -94,7 +99,7 @@ final class Packer {
                 lastPass = verdict.now();
                 repackWasteful();
                 packSettled();
-                flush();
+                List.copyOf(batches.keySet()).forEach(this::flush);
                 hasFailed = false;
             }
         } catch (FsException failure) {
@@ -102,7 +107,7 @@ final class Packer {
                     .log("packing small files has stopped and will be retried: {}", failure.getMessage());
             hasFailed = true;
         } finally {
-            batch = new PackBatch(packBytes);
+            batches.clear();
         }
     }
 
@@ -162,17 +167,21 @@ final class Packer {
     }
 
     private void add(InodeId file) {
-        if (batch.contains(file.value())) {
+        if (batches.values().stream().anyMatch(batch -> batch.contains(file.value()))) {
             return;
         }
         PackBatch.Pieces pieces = group.readNow(view -> pieces(view, file));
         if (pieces.extents().isEmpty()) {
             return;
         }
-        if (!batch.fits(pieces)) {
-            flush();
+        PackBatch open = batches.get(pieces.disks());
+        if (open != null && !open.fits(pieces)) {
+            flush(pieces.disks());
+        } else if (open == null && batches.size() == BATCHES_MAX) {
+            flush(batches.keySet().iterator().next());
         }
-        batch.add(pieces);
+        batches.computeIfAbsent(pieces.disks(), disks -> new PackBatch(packBytes))
+                .add(pieces);
     }
 
     private PackBatch.Pieces pieces(ContentsView view, InodeId file) {
@@ -195,6 +204,7 @@ final class Packer {
                 file.value(),
                 attributes.getVersion(),
                 ReplicaCounts.of(view.cluster(), attributes.getStorageClass()),
+                attributes.getStorageClass().getDisks(),
                 extents,
                 sources.values().stream().flatMap(Optional::stream).toList());
     }
@@ -210,10 +220,10 @@ final class Packer {
                         .build());
     }
 
-    private void flush() {
-        if (!batch.isEmpty() && isActive.getAsBoolean()) {
+    private void flush(DiskPolicy disks) {
+        PackBatch batch = batches.remove(disks);
+        if (batch != null && isActive.getAsBoolean()) {
             writer.store(batch);
         }
-        batch = new PackBatch(packBytes);
     }
 }

@@ -9,9 +9,12 @@ import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReservedIds;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
@@ -66,7 +69,23 @@ final class ReplicaChanges {
 
     /** Changes the class of files. */
     CompletableFuture<SetReplicasReply> set(SetFileClassesRequest request) {
+        if (request.getParts() != ClassParts.PART_REPLICAS
+                || request.getStorageClass().hasDisks()) {
+            requireDiskClasses();
+        }
         return propose(ContentsCommand.newBuilder().setSetFileClasses(request));
+    }
+
+    /** Changes the cluster's default disk policy. */
+    CompletableFuture<SetReplicasReply> set(DiskPolicy policy) {
+        requireDiskClasses();
+        return propose(ContentsCommand.newBuilder().setSetDiskPolicy(policy));
+    }
+
+    private void requireDiskClasses() {
+        if (group.group().featureLevel() < FeatureLevel.RELEASE_0_4) {
+            throw StorageClasses.unsupported();
+        }
     }
 
     private CompletableFuture<SetReplicasReply> propose(ContentsCommand.Builder command) {
@@ -115,6 +134,8 @@ final class ReplicaChanges {
     }
 
     private Stream<NodeRecord> active() {
-        return nodes.records().stream().filter(node -> node.getState() == NodeState.ACTIVE);
+        return nodes.records().stream()
+                .filter(node ->
+                        node.getState() == NodeState.ACTIVE && !node.getDisk().getMetadataOnly());
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.member;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.NodeAddress;
 
 /**
@@ -9,8 +10,29 @@ import io.dbfs.proto.NodeAddress;
  * @param domain its host and zone
  * @param freeBytes free bytes, less its reserve and the placements on their way to it
  * @param busy its load, 0 to 1
+ * @param storedBytes the size of its chunks
  */
-public record Candidate(int nodeId, String address, FailureDomain domain, long freeBytes, double busy) {
+public record Candidate(
+        int nodeId,
+        String address,
+        FailureDomain domain,
+        long freeBytes,
+        double busy,
+        DiskClass diskClass,
+        long storedBytes) {
+    /** A disk is full for its class when chunks take this many times its free space. The rest is for repairs and metadata. */
+    private static final int FULL_RATIO = 6;
+
+    /** A node whose class is unknown. */
+    public Candidate(int nodeId, String address, FailureDomain domain, long freeBytes, double busy) {
+        this(nodeId, address, domain, freeBytes, busy, WantedClass.ANY, 0);
+    }
+
+    /** Whether chunks that belong on a class should go to this node. */
+    public boolean suits(DiskClass wanted) {
+        return wanted == WantedClass.ANY || (wanted == diskClass && freeBytes > storedBytes / FULL_RATIO);
+    }
+
     public NodeAddress toAddress() {
         return NodeAddress.newBuilder().setNodeId(nodeId).setAddress(address).build();
     }

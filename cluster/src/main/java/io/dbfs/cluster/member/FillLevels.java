@@ -1,7 +1,7 @@
 package io.dbfs.cluster.member;
 
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +9,13 @@ import java.util.stream.Collectors;
 
 /**
  * How full the nodes are, each as the share of its usable space that chunks take. Nodes on one filesystem share its space, and are
- * equally full.
+ * equally full. Only disks of the same class are compared, because policies fill the classes differently.
  */
 public final class FillLevels {
-    private final Map<Integer, Double> shares = new HashMap<>();
-    private final double average;
-    private final long surplusBytes;
+    private final List<Pool> pools;
+
+    /** The disks of one class. */
+    private record Pool(Map<Integer, Double> shares, double average, long surplusBytes) {}
 
     /**
      * The space of a node.
@@ -23,24 +24,36 @@ public final class FillLevels {
      * @param usedBytes taken by its chunks
      * @param freeBytes of the filesystem
      */
-    public record Space(int node, String filesystem, long usedBytes, long freeBytes) {
+    public record Space(int node, String filesystem, long usedBytes, long freeBytes, boolean onHardDisk) {
+        Space(int node, String filesystem, long usedBytes, long freeBytes) {
+            this(node, filesystem, usedBytes, freeBytes, false);
+        }
+
         private String volume() {
             return filesystem.isEmpty() ? "node " + node : "filesystem " + filesystem;
         }
     }
 
     FillLevels(Collection<Space> nodes) {
+        pools = nodes.stream().collect(Collectors.groupingBy(Space::onHardDisk)).values().stream()
+                .map(FillLevels::pool)
+                .toList();
+    }
+
+    private static Pool pool(List<Space> nodes) {
+        Map<Integer, Double> shares = new HashMap<>();
         Map<String, List<Space>> volumes = nodes.stream().collect(Collectors.groupingBy(Space::volume));
         volumes.values().forEach(sharing -> {
             double share = share(used(sharing), free(sharing));
             sharing.forEach(node -> shares.put(node.node(), share));
         });
-        average = share(
+        double average = share(
                 used(nodes),
                 volumes.values().stream().mapToLong(FillLevels::free).sum());
-        surplusBytes = volumes.values().stream()
+        long surplusBytes = volumes.values().stream()
                 .mapToLong(sharing -> surplus(sharing, average))
                 .sum();
+        return new Pool(shares, average, surplusBytes);
     }
 
     private static long surplus(Collection<Space> sharing, double average) {
@@ -63,13 +76,16 @@ public final class FillLevels {
 
     /** The difference between the fullest and the emptiest node, 0 to 1. */
     public double spread() {
-        return shares.values().stream().max(Comparator.naturalOrder()).orElse(0.0)
-                - shares.values().stream().min(Comparator.naturalOrder()).orElse(0.0);
+        return pools.stream()
+                .map(pool -> pool.shares().values())
+                .mapToDouble(shares -> Collections.max(shares) - Collections.min(shares))
+                .max()
+                .orElse(0);
     }
 
     /** Bytes that nodes have beyond the average share of their space. */
     public long surplusBytes() {
-        return surplusBytes;
+        return pools.stream().mapToLong(Pool::surplusBytes).sum();
     }
 
     /**
@@ -77,6 +93,12 @@ public final class FillLevels {
      * None if the node itself is fuller than the average.
      */
     public List<Integer> fullerThan(int node, double difference) {
+        return pools.stream()
+                .flatMap(pool -> fullerThan(pool.shares(), pool.average(), node, difference).stream())
+                .toList();
+    }
+
+    private static List<Integer> fullerThan(Map<Integer, Double> shares, double average, int node, double difference) {
         double own = shares.getOrDefault(node, 1.0);
         if (own >= average) {
             return List.of();

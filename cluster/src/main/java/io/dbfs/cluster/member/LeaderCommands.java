@@ -10,6 +10,7 @@ import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.CommitPack;
 import io.dbfs.proto.ConfirmDropped;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.ForgetAbandoned;
 import io.dbfs.proto.FormCluster;
 import io.dbfs.proto.HeartbeatRequest;
@@ -21,7 +22,9 @@ import io.dbfs.proto.NodeState;
 import io.dbfs.proto.RefreshChunks;
 import io.dbfs.proto.ReleaseExtents;
 import io.dbfs.proto.RemoveNode;
+import io.dbfs.proto.RetireReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
+import io.dbfs.proto.SetDisk;
 import io.dbfs.proto.SetDuty;
 import io.dbfs.proto.SetMaintenance;
 import io.dbfs.proto.SetNodeState;
@@ -113,6 +116,18 @@ public final class LeaderCommands {
     public static ContentsCommand zone(int node, String zone) {
         return ContentsCommand.newBuilder()
                 .setSetZone(SetZone.newBuilder().setNodeId(node).setZone(zone))
+                .build();
+    }
+
+    public static ContentsCommand disk(int node, DiskFacts disk) {
+        return ContentsCommand.newBuilder()
+                .setSetDisk(SetDisk.newBuilder().setNodeId(node).setDisk(disk))
+                .build();
+    }
+
+    public static ContentsCommand retire(int node) {
+        return ContentsCommand.newBuilder()
+                .setRetireReplica(RetireReplicaRequest.newBuilder().setNodeId(node))
                 .build();
     }
 

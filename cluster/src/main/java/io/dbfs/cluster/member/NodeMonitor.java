@@ -4,6 +4,8 @@ import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.common.ChunkId;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ChunkInfo;
+import io.dbfs.proto.DiskClass;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.HostLoad;
@@ -20,17 +22,19 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Monitors the cluster's nodes for the leader: their records, last heartbeats, free space and load. Thread-safe. */
 public final class NodeMonitor {
-    /** A node is short of space if it has less than this share of the average free space. */
+    /** A node is short of space if it has less than this share of the average free space in its disk class. */
     private static final double SHORT_OF_SPACE_SHARE = 0.5;
 
     private static final long UNKNOWN_FREE_BYTES = 1L << 30;
@@ -104,9 +108,8 @@ public final class NodeMonitor {
     }
 
     private List<Candidate> candidates(boolean withExpected) {
-        List<Monitored> eligible = nodes.values().stream()
-                .filter(node -> node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY)
-                .toList();
+        List<Monitored> eligible =
+                nodes.values().stream().filter(this::takesChunks).toList();
         FilesystemShares shares = shares(eligible, withExpected);
         long mostFree = eligible.stream()
                 .mapToLong(node -> node.freeBytes(shares))
@@ -116,10 +119,24 @@ public final class NodeMonitor {
         for (Monitored node : eligible) {
             // A node without a heartbeat since this leadership began is taken to have as much space as any.
             long free = node.report == null ? Math.max(mostFree, UNKNOWN_FREE_BYTES) : node.freeBytes(shares);
-            candidates.add(
-                    new Candidate(node.record.getNodeId(), node.record.getAddress(), node.domain, free, node.busy()));
+            candidates.add(new Candidate(
+                    node.record.getNodeId(),
+                    node.record.getAddress(),
+                    node.domain,
+                    free,
+                    node.busy(),
+                    node.disk().getDiskClass(),
+                    storedBytes(node)));
         }
         return candidates;
+    }
+
+    private boolean takesChunks(Monitored node) {
+        return isAvailable(node) && !node.disk().getMetadataOnly();
+    }
+
+    private boolean isAvailable(Monitored node) {
+        return node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY;
     }
 
     private static FilesystemShares shares(Collection<Monitored> nodes, boolean withExpected) {
@@ -131,15 +148,24 @@ public final class NodeMonitor {
     /** How full the nodes are that may store new chunks, as last reported. */
     public synchronized FillLevels fillLevels() {
         return new FillLevels(nodes.values().stream()
-                .filter(node -> node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY)
+                .filter(this::takesChunks)
                 .flatMap(Monitored::space)
                 .toList());
     }
 
     /** Nodes that may store new chunks and whose hosts, as last reported, have capacity to spare. */
     public synchronized Set<Integer> idle() {
+        return idle(this::takesChunks);
+    }
+
+    /** Returns the first node of each process whose host has capacity to spare. */
+    public synchronized Set<Integer> idleProcesses() {
+        return idle(node -> isAvailable(node) && !node.disk().getChunksOnly());
+    }
+
+    private Set<Integer> idle(Predicate<Monitored> isEligible) {
         return nodes.values().stream()
-                .filter(node -> node.record.getState() == NodeState.ACTIVE && health(node) == Health.HEALTHY)
+                .filter(isEligible)
                 .filter(node -> node.capacity.isLeft())
                 .map(node -> node.record.getNodeId())
                 .collect(Collectors.toSet());
@@ -185,10 +211,21 @@ public final class NodeMonitor {
         for (Health wanted : List.of(Health.HEALTHY, Health.SUSPECT)) {
             replicas.stream().filter(node -> health(nodes.get(node)) == wanted).forEach(chunk::addReplicas);
         }
+        if (chunk.getReplicasList().stream()
+                .anyMatch(node -> diskClass(node) == DiskClass.DISK_SSD && health(node) == Health.HEALTHY)) {
+            replicas.stream()
+                    .filter(node -> diskClass(node) == DiskClass.DISK_HDD)
+                    .forEach(chunk::addSlowReplicas);
+        }
         return chunk.getReplicasCount() == 0
                 ? chunk.addAllReplicas(replicas)
                 : chunk.setDeadReplica(
                         replicas.stream().filter(nodes::containsKey).count() > chunk.getReplicasCount());
+    }
+
+    public synchronized DiskClass diskClass(int nodeId) {
+        Monitored node = nodes.get(nodeId);
+        return node == null ? DiskClass.DISK_CLASS_UNSPECIFIED : node.disk().getDiskClass();
     }
 
     /** Addresses of these nodes; unknown ones are omitted. */
@@ -209,13 +246,15 @@ public final class NodeMonitor {
     /** Nodes with so little free space that surplus replicas are dropped there first. */
     public synchronized List<Integer> shortOfSpace() {
         FilesystemShares shares = shares(nodes.values(), /* withExpected= */ true);
-        double average = nodes.values().stream()
-                .filter(node -> node.report != null)
-                .mapToLong(node -> node.freeBytes(shares))
-                .average()
-                .orElse(0);
-        return nodes.values().stream()
-                .filter(node -> node.report != null && node.freeBytes(shares) < average * SHORT_OF_SPACE_SHARE)
+        List<Monitored> reported = nodes.values().stream()
+                .filter(node -> node.report != null && !node.disk().getMetadataOnly())
+                .toList();
+        Map<DiskClass, Double> averages = reported.stream()
+                .collect(Collectors.groupingBy(
+                        node -> node.disk().getDiskClass(), Collectors.averagingLong(node -> node.freeBytes(shares))));
+        return reported.stream()
+                .filter(node -> node.freeBytes(shares)
+                        < averages.getOrDefault(node.disk().getDiskClass(), 0.0) * SHORT_OF_SPACE_SHARE)
                 .map(node -> node.record.getNodeId())
                 .toList();
     }
@@ -248,11 +287,28 @@ public final class NodeMonitor {
     /** The nodes as candidates for voters. */
     public synchronized List<VoterPolicy.Peer> peers() {
         return nodes.values().stream()
-                .map(node -> new VoterPolicy.Peer(node.record.getRaftAddress(), node.domain, standing(node)))
+                .filter(node -> !node.record.getRaftAddress().isEmpty())
+                .map(this::peer)
                 .toList();
     }
 
+    /** Returns a known node as a candidate, even if it has no replica. */
+    public synchronized VoterPolicy.Peer peer(int nodeId) {
+        return peer(Objects.requireNonNull(nodes.get(nodeId)));
+    }
+
+    private VoterPolicy.Peer peer(Monitored node) {
+        return new VoterPolicy.Peer(
+                node.record.getRaftAddress(),
+                node.domain,
+                standing(node),
+                node.record.getDisk().getDiskClass() == DiskClass.DISK_HDD);
+    }
+
     private VoterPolicy.Standing standing(Monitored node) {
+        if (node.record.getRetiring()) {
+            return VoterPolicy.Standing.RETIRING;
+        }
         Health health = health(node);
         if (node.record.getState() == NodeState.GONE || health == Health.DEAD) {
             return VoterPolicy.Standing.DEAD;
@@ -355,7 +411,7 @@ public final class NodeMonitor {
         }
 
         void addTo(FilesystemShares shares, boolean withExpected) {
-            if (report != null) {
+            if (report != null && !disk().getMetadataOnly()) {
                 shares.add(
                         name(),
                         report.getFilesystem(),
@@ -365,7 +421,16 @@ public final class NodeMonitor {
         }
 
         long freeBytes(FilesystemShares shares) {
-            return report == null ? 0 : shares.freeBytes(name(), report.getFilesystem());
+            if (report == null) {
+                return 0;
+            }
+            return disk().getMetadataOnly()
+                    ? report.getUsableFreeBytes()
+                    : shares.freeBytes(name(), report.getFilesystem());
+        }
+
+        DiskFacts disk() {
+            return report == null ? record.getDisk() : report.getDisk();
         }
 
         /** Empty before the first report. */
@@ -375,7 +440,8 @@ public final class NodeMonitor {
                             record.getNodeId(),
                             known.getFilesystem(),
                             known.getChunkBytes(),
-                            known.getUsableFreeBytes()));
+                            known.getUsableFreeBytes(),
+                            disk().getDiskClass() == DiskClass.DISK_HDD));
         }
 
         boolean inMaintenance() {

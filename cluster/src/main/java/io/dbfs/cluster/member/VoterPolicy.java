@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Chooses the voters: an odd number of nodes, at most five, spread over zones and hosts so that, if possible, a majority survives
  * the loss of any zone, or at least of any host. With two nodes both vote, because a single voter would be the only one with the state. Returns one membership
  * change at a time, none of which makes the group less safe, and none without a benefit, so that a flapping node causes no churn.
- * All other nodes are learners.
+ * {@link LearnerPolicy} chooses the other members.
  */
 public final class VoterPolicy {
     static final int VOTERS_MAX = 5;
@@ -33,19 +33,25 @@ public final class VoterPolicy {
         SILENT,
         /** It is being removed. */
         LEAVING,
+        /** Its replica leaves the group, and its chunks stay. */
+        RETIRING,
         /** It is dead. */
         DEAD
     }
 
     /** A node as a candidate. */
-    public record Peer(String raftAddress, FailureDomain domain, Standing standing) {
+    public record Peer(String raftAddress, FailureDomain domain, Standing standing, boolean onHardDisk) {
+        Peer(String raftAddress, FailureDomain domain, Standing standing) {
+            this(raftAddress, domain, standing, false);
+        }
+
         private boolean alive() {
             return standing == Standing.LIVE || standing == Standing.SILENT;
         }
 
         /** Whether it is to be replaced as a voter as soon as possible. */
-        private boolean departing() {
-            return standing == Standing.LEAVING || standing == Standing.DEAD;
+        boolean departing() {
+            return !alive();
         }
     }
 
@@ -62,7 +68,7 @@ public final class VoterPolicy {
     public static List<Peer> deferring(List<Peer> nodes, Set<String> behind) {
         return nodes.stream()
                 .map(peer -> peer.standing() == Standing.LIVE && behind.contains(peer.raftAddress())
-                        ? new Peer(peer.raftAddress(), peer.domain(), Standing.SILENT)
+                        ? new Peer(peer.raftAddress(), peer.domain(), Standing.SILENT, peer.onHardDisk())
                         : peer)
                 .toList();
     }
@@ -73,13 +79,20 @@ public final class VoterPolicy {
      * @param nodes the node table; members that are not in it (initial members that have not joined) are not changed
      * @param leader Raft address of the leader, which keeps its vote
      */
-    public static Optional<Change> next(List<Peer> nodes, List<Member> members, String leader) {
+    static Optional<Change> next(List<Peer> nodes, List<Member> members, String leader) {
+        return next(nodes, members, leader, LearnerPolicy.BOUNDED);
+    }
+
+    /** As above, with a given limit on the number of members. */
+    public static Optional<Change> next(List<Peer> nodes, List<Member> members, String leader, LearnerPolicy learners) {
         List<Peer> all = new ArrayList<>(nodes);
         members.stream()
                 .map(Member::raftAddress)
                 .filter(address -> !contains(nodes, address))
                 .forEach(founder -> all.add(new Peer(
                         founder, FailureDomain.ofHost(HostPort.parse(founder).host()), Standing.SILENT)));
+        // A learner already has the state.
+        all.sort(Comparator.comparing(peer -> !members.contains(Member.learner(peer.raftAddress()))));
         List<Peer> voters = all.stream()
                 .filter(peer -> members.contains(Member.voter(peer.raftAddress())))
                 .toList();
@@ -91,7 +104,13 @@ public final class VoterPolicy {
         // Without them, the leader could be the only voter.
         boolean seemsLost =
                 voters.stream().filter(peer -> peer.standing() != Standing.DEAD).count() < majority(voters.size());
-        return step(voters, desired, seemsLost ? List.of() : removable).or(() -> missing(nodes, members));
+        return step(voters, desired, seemsLost ? List.of() : removable)
+                .flatMap(change -> learners.makeRoomFor(change, nodes, members, desired))
+                .or(() -> removable.stream()
+                        .filter(peer -> peer.standing() == Standing.RETIRING && keepsMajority(voters, peer))
+                        .findFirst()
+                        .map(peer -> new Change.Remove(peer.raftAddress())))
+                .or(() -> learners.next(nodes, members));
     }
 
     private static Optional<Change> step(List<Peer> voters, List<Peer> desired, List<Peer> removable) {
@@ -118,16 +137,6 @@ public final class VoterPolicy {
                 .map(peer -> new Change.Put(Member.learner(peer.raftAddress())));
     }
 
-    /** Adds a live node that is not a member as a learner. */
-    private static Optional<Change> missing(List<Peer> nodes, List<Member> members) {
-        return nodes.stream()
-                .filter(peer -> peer.standing() == Standing.LIVE)
-                .filter(peer -> members.stream()
-                        .noneMatch(member -> member.raftAddress().equals(peer.raftAddress())))
-                .findFirst()
-                .map(peer -> new Change.Put(Member.learner(peer.raftAddress())));
-    }
-
     /** Whether the remaining voters have a live majority. */
     static boolean keepsMajority(List<Peer> voters, Peer without) {
         long live = voters.stream()
@@ -150,6 +159,7 @@ public final class VoterPolicy {
                 .filter(peer -> peer.standing() == Standing.LIVE
                         || (peer.standing() == Standing.SILENT && voters.contains(peer)))
                 .sorted(Comparator.<Peer>comparingInt(peer -> peer.raftAddress().equals(leader) ? 0 : 1)
+                        .thenComparing(Peer::onHardDisk)
                         .thenComparingInt(peer -> voters.contains(peer) ? 0 : 1)
                         .thenComparing(Peer::standing))
                 .toList();
@@ -196,14 +206,22 @@ public final class VoterPolicy {
      * @param survivesAnyHost a majority survives the loss of any host
      * @param spare how many more may fail
      * @param tidy an odd number, or exactly two
+     * @param onFlash how many have their metadata on an SSD
      */
-    private record Rank(boolean inTwoCopies, boolean survivesAnyZone, boolean survivesAnyHost, int spare, boolean tidy)
+    private record Rank(
+            boolean inTwoCopies,
+            boolean survivesAnyZone,
+            boolean survivesAnyHost,
+            int spare,
+            boolean tidy,
+            long onFlash)
             implements Comparable<Rank> {
         private static final Comparator<Rank> ORDER = Comparator.comparing(Rank::inTwoCopies)
                 .thenComparing(Rank::survivesAnyZone)
                 .thenComparing(Rank::survivesAnyHost)
                 .thenComparing(Rank::spare)
-                .thenComparing(Rank::tidy);
+                .thenComparing(Rank::tidy)
+                .thenComparingLong(Rank::onFlash);
 
         static Rank of(List<Peer> voters) {
             List<Peer> alive = voters.stream().filter(Peer::alive).toList();
@@ -213,7 +231,8 @@ public final class VoterPolicy {
                     survivesAny(alive, majority, peer -> peer.domain().zone()),
                     survivesAny(alive, majority, Peer::domain),
                     alive.size() - majority,
-                    voters.size() % 2 == 1 || voters.size() == 2);
+                    voters.size() % 2 == 1 || voters.size() == 2,
+                    alive.stream().filter(peer -> !peer.onHardDisk()).count());
         }
 
         /** Whether a majority is left without the peers of any one domain. */

@@ -7,6 +7,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,16 @@ final class ChunkPacker implements AutoCloseable {
     private final List<ChunkInfo> chunks = new ArrayList<>();
     private @Nullable AllocateReply allocated;
     private ByteString pending = ByteString.EMPTY;
+    private DiskPolicy disks = DiskPolicy.getDefaultInstance();
 
     ChunkPacker(MirrorStore store, Executor threads) {
         this.store = store;
         this.storing = new ParallelParts<>(threads);
+    }
+
+    /** Sets the policy by which further chunks are placed. */
+    void placeBy(DiskPolicy policy) {
+        disks = policy;
     }
 
     /** Adds data; returns where it is, with offsets that count from the beginning of {@code bytes}. */
@@ -35,7 +42,7 @@ final class ChunkPacker implements AutoCloseable {
         while (done < bytes.size()) {
             AllocateReply place = allocated;
             if (place == null) {
-                place = store.allocate(Math.min(CHUNK_BYTES_MAX, bytes.size() - done));
+                place = store.allocate(Math.min(CHUNK_BYTES_MAX, bytes.size() - done), disks);
                 allocated = place;
             }
             int length = Math.min(bytes.size() - done, limit(place) - pending.size());

@@ -21,6 +21,7 @@ import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.RetainContents;
 import io.dbfs.proto.RollbackStatus;
+import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -246,6 +247,11 @@ final class FileCopier {
                     source.extents().stream().filter(isSame.negate()).count() > ContentsLimits.COMMIT_EXTENTS_MAX / 2;
             Predicate<ExtentRecord> isKept = isScattered ? piece -> false : isSame;
             MirrorContents.Builder contents = MirrorContents.newBuilder().setSource(source.attributes());
+            StorageClass storage = source.attributes().getStorageClass();
+            packer.placeBy(storage.getDisks());
+            if (storage.hasDisks() && to.featureLevel() < FeatureLevel.RELEASE_0_4) {
+                contents.getSourceBuilder().getStorageClassBuilder().clearDisks();
+            }
             try (ChunkReads reads = new ChunkReads(source, isKept)) {
                 addExtents(source, isKept, reads, contents);
             }

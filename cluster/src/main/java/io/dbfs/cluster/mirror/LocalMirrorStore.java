@@ -8,10 +8,13 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Refusals;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.AllocateReply;
+import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Placement;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 
 /** Stores mirrored files in the cluster that this process leads. Thread-safe. */
 public final class LocalMirrorStore implements MirrorStore {
@@ -27,11 +30,12 @@ public final class LocalMirrorStore implements MirrorStore {
 
     private final ContentsGroup group;
     private final LostChunks lost;
-    private final IntFunction<AllocateReply> places;
+    private final Function<AllocateRequest, AllocateReply> places;
     private final ChunkIo chunks;
 
-    /** {@code places}: asks the leader for the place of a chunk of this length in bytes. */
-    public LocalMirrorStore(ContentsGroup group, LostChunks lost, IntFunction<AllocateReply> places, ChunkIo chunks) {
+    /** {@code places}: asks the leader for the place of a chunk. */
+    public LocalMirrorStore(
+            ContentsGroup group, LostChunks lost, Function<AllocateRequest, AllocateReply> places, ChunkIo chunks) {
         this.group = group;
         this.lost = lost;
         this.places = places;
@@ -66,8 +70,12 @@ public final class LocalMirrorStore implements MirrorStore {
     }
 
     @Override
-    public AllocateReply allocate(int bytes) {
-        AllocateReply reply = places.apply(bytes);
+    public AllocateReply allocate(int bytes, DiskPolicy disks) {
+        AllocateReply reply = places.apply(AllocateRequest.newBuilder()
+                .setCount(1)
+                .setBytes(bytes)
+                .setStorageClass(StorageClasses.of(0, disks))
+                .build());
         if (reply.getPlacementsCount() == 0) {
             throw new FsException(Errno.ENOSPC, "the mirror has no space for a chunk of " + bytes + " bytes now");
         }

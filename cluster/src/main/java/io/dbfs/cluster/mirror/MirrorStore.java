@@ -4,6 +4,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Placement;
 import java.util.List;
@@ -23,7 +24,7 @@ public interface MirrorStore {
     boolean hasLostChunks(InodeId inode);
 
     /** Places for chunks of up to {@code bytes}; at least one. */
-    AllocateReply allocate(int bytes);
+    AllocateReply allocate(int bytes, DiskPolicy disks);
 
     /** Stores a chunk durably. */
     ChunkInfo write(Placement placement, byte[] bytes);

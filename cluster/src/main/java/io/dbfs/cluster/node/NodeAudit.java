@@ -1,5 +1,7 @@
 package io.dbfs.cluster.node;
 
+import com.google.common.primitives.Longs;
+import com.google.common.primitives.UnsignedLongs;
 import io.dbfs.cluster.chunk.BadCopies;
 import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.ReplicaMatch;
@@ -12,8 +14,8 @@ import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.CopyState;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.rpc.leader.GroupCalls;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +41,12 @@ final class NodeAudit implements BadCopies {
 
     /** Sends the IDs of all chunks to the leader in order, page by page. */
     void run() {
-        List<Long> ids = new ArrayList<>();
-        store.scan(entry -> ids.add(entry.id().value()));
-        ids.sort(Long::compareUnsigned);
+        // All disks of a process are audited at once, so the IDs are not boxed.
+        LongStream.Builder found = LongStream.builder();
+        store.scan(entry -> found.add(entry.id().value()));
+        long[] sorted = found.build().toArray();
+        UnsignedLongs.sort(sorted);
+        List<Long> ids = Longs.asList(sorted);
         int from = 0;
         do {
             int to = Math.min(ids.size(), from + PAGE);

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param leading settings for when it leads the cluster; the numbers of replicas count only when the cluster is formed
  * @param reserveBytes free disk space that chunks never use, raised to the minimum of a replica; negative: 2 % of the disk, at most 1 GiB
- * @param directIo whether large reads and writes of chunks bypass the page cache
+ *
  */
 public record NodeConfig(
         NodeDescription self,
@@ -23,7 +23,7 @@ public record NodeConfig(
         long reserveBytes,
         Duration electionTimeout,
         ReadMode reads,
-        boolean directIo) {
+        DiskSettings disk) {
     /** This tolerates delays on a loaded host and still allows an election within two seconds. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(800);
 
@@ -54,7 +54,7 @@ public record NodeConfig(
                 -1,
                 DEFAULT_ELECTION_TIMEOUT,
                 ReadMode.LEASE,
-                true);
+                DiskSettings.DEFAULTS);
     }
 
     /** The same with other numbers of replicas. */
@@ -74,11 +74,16 @@ public record NodeConfig(
 
     /** The same with another data directory. */
     public NodeConfig withDataDirectory(Path directory) {
-        return new NodeConfig(self, directory, leading, background, reserveBytes, electionTimeout, reads, directIo);
+        return new NodeConfig(self, directory, leading, background, reserveBytes, electionTimeout, reads, disk);
+    }
+
+    /** The same with another use of the data directory. */
+    NodeConfig withDisk(DiskSettings other) {
+        return new NodeConfig(self, dataDirectory, leading, background, reserveBytes, electionTimeout, reads, other);
     }
 
     private NodeConfig with(NodeDescription newSelf, LeaderSettings newLeading) {
         return new NodeConfig(
-                newSelf, dataDirectory, newLeading, background, reserveBytes, electionTimeout, reads, directIo);
+                newSelf, dataDirectory, newLeading, background, reserveBytes, electionTimeout, reads, disk);
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.DirectoryLabel;
 import java.io.IOException;
@@ -12,14 +13,18 @@ import java.util.List;
  * @param owner the label of this node
  */
 record NodeDirectories(Path data, String owner) {
+    static final String CHUNKS = "chunks";
+
     static NodeDirectories of(NodeConfig config) {
-        return new NodeDirectories(
-                config.dataDirectory(),
-                config.self().cluster() + "/" + config.self().name());
+        return of(config.dataDirectory(), config.self().cluster(), config.self().name());
+    }
+
+    static NodeDirectories of(Path data, String cluster, String node) {
+        return new NodeDirectories(data, cluster + "/" + node);
     }
 
     Path chunks() {
-        return data.resolve("chunks");
+        return data.resolve(CHUNKS);
     }
 
     List<Path> both() {
@@ -40,6 +45,7 @@ record NodeDirectories(Path data, String owner) {
 
     /** Labels both directories, once the cluster has confirmed that they are this node's. */
     void label() throws IOException {
+        DataDirectory.requireMounted(data);
         for (Path directory : both()) {
             DirectoryLabel.OWNER.write(directory, owner);
         }

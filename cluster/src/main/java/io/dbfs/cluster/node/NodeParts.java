@@ -1,13 +1,11 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.member.ApiLocator;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.support.audit.AuditedCalls;
-import io.dbfs.support.host.HostStatistics;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,7 +16,7 @@ import java.util.function.Consumer;
  * @param group the replica of the cluster's metadata; absent from a node that only stores chunks
  * @param leader locates the leader for such a node
  * @param supernodes where the supernode is
- * @param background the process closes its bandwidth
+ * @param first the data directory; absent if it cannot be opened, and the process serves only its further disks
  * @param audit notes what administrators change at the node, and whom it refuses
  * @param hostedServices further services for the node's API port
  * @param failed receives one line with the reason when the process cannot continue
@@ -27,13 +25,12 @@ record NodeParts(
         NodeDescription self,
         WireServer wire,
         LeaderSettings settings,
-        NodeIdentity identity,
-        ChunkStore store,
-        HostStatistics statistics,
+        Optional<DiskParts> first,
+        Optional<FurtherDisks.Setup> further,
         Optional<ReplicatedGroup> group,
         Optional<ApiLocator> leader,
         SupernodeAddresses supernodes,
-        BackgroundParts background,
+
         AuditedCalls audit,
         HostedServices hostedServices,
         Consumer<String> failed) {}

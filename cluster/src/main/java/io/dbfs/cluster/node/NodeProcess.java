@@ -3,13 +3,11 @@ package io.dbfs.cluster.node;
 import io.dbfs.cluster.capability.CapabilityGuard;
 import io.dbfs.cluster.capability.LimitedCallers;
 import io.dbfs.cluster.chunk.ChunkControlService;
-import io.dbfs.cluster.chunk.ChunkCopier;
 import io.dbfs.cluster.chunk.ChunkIo;
 import io.dbfs.cluster.chunk.ChunkService;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
-import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.ScrubService;
-import io.dbfs.cluster.chunk.Scrubber;
+import io.dbfs.cluster.chunk.ServedDisks;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.PackPorts;
@@ -20,20 +18,17 @@ import io.dbfs.cluster.mirror.LocalMirrorStore;
 import io.dbfs.cluster.mirror.MirrorPorts;
 import io.dbfs.cluster.mirror.MirrorWorker;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.NodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.CapabilityKeys;
-import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.ReplicatedGroup;
-import io.dbfs.proto.AllocateReply;
-import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ContentsGrpc;
-import io.dbfs.proto.JoinRequest;
+import io.dbfs.proto.DiskFault;
 import io.dbfs.raft.StateScrub;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
@@ -51,16 +46,16 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Wires and runs a node's parts: one API port, one set of threads. */
+/** Wires and runs a storage process: one API port, at most one replica of the metadata, and a node for each disk. */
 final class NodeProcess implements AutoCloseable {
-    /** An id that no request is addressed to, used until the node has joined. */
-    private static final NodeId NOT_JOINED = new NodeId(Integer.MAX_VALUE);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
     private static final String MIRROR = "mirror of another cluster";
     private static final String REPORT = "report to the supernode";
-    /** Timeout for copying one MiB. */
-    private static final Duration COPY_TIMEOUT = Duration.ofSeconds(10);
 
     /** A client is waiting, and another replica can answer. */
     private static final Duration PACK_READ_TIMEOUT = Duration.ofSeconds(2);
@@ -71,24 +66,30 @@ final class NodeProcess implements AutoCloseable {
     private final ChunkService chunkService;
     private final RpcServer server;
     private final ServerAddress address;
-    private final HeartbeatReport report;
-    private final StorageNode node;
-    private final Reporter reporter;
-    private final Acceptance acceptance;
+    private final CapabilityKeys capabilityKeys = new CapabilityKeys(InstantSource.system());
+    private final ClusterContact contact;
+    private final FurtherDisks further;
+    private final SupernodeRequests diskReports;
+    private final Optional<FirstNode> first;
     private final Optional<ClusterLeader> leader;
     private final Optional<MirrorWorker> mirror;
+
+    /** The node of the data directory. */
+    private record FirstNode(DiskNode disk, FirstDiskGuard guard, Acceptance acceptance, Reporter reporter) {}
 
     /** Starts the server, the heartbeats and the reports. */
     NodeProcess(NodeParts parts) throws IOException {
         this.parts = parts;
         threads = new NodeThreads(parts.self().name());
         channels = new Channels(parts.wire().security());
-        CapabilityKeys capabilityKeys = new CapabilityKeys(InstantSource.system());
-        LimitedCallers limited =
-                new LimitedCallers(capabilityKeys, () -> parts.identity().get().clusterUuid());
+        contact = new ClusterContact(
+                parts.first().map(disk -> disk.identity().get().clusterUuid()).orElse(""));
+        further = new FurtherDisks(parts.further());
+        ServedDisks served = new ServedDisks();
+        ScrubService scrubs = new ScrubService(served, InstantSource.system());
+        LimitedCallers limited = new LimitedCallers(capabilityKeys, contact::clusterUuid);
         chunkService = new ChunkService(
-                this::self,
-                parts.store(),
+                served,
                 channels.wire(),
                 ChunkServiceOptions.defaults(),
                 limited,
@@ -97,51 +98,108 @@ final class NodeProcess implements AutoCloseable {
         Optional<LeaderAddresses> leaders = group.map(present ->
                 new LeaderAddresses(present, this::ownAddress, parts.self().founders()));
         leader = group.flatMap(present -> leaders.map(known -> leader(present, known)));
-        report = new HeartbeatReport();
-        server = serve(new CapabilityGuard(limited, (file, chunk) -> refers(group, file, chunk)));
+        server = serve(served, scrubs, new CapabilityGuard(limited, (file, chunk) -> refers(group, file, chunk)));
         address = actualAddress();
+
         SupernodeRequests supernodes = new SupernodeRequests(channels, parts.supernodes());
+        diskReports = new SupernodeRequests(channels, parts.supernodes());
         List<ApiLocator> locators = new ArrayList<>();
-        leaders.ifPresent(locators::add);
+        leaders.ifPresent(local -> locators.add(() -> isReplicaUsable() ? local.leaderAddress() : Optional.empty()));
         parts.leader().ifPresent(locators::add);
         locators.add(supernodes.locatorOf(parts.self().cluster()));
-        JoinRequest self = JoinRequest.newBuilder()
-                .setName(parts.self().name())
-                .setAddress(address.api())
-                .setRaftAddress(address.raft())
-                .setHost(parts.self().domain().host())
-                .setKnownLevel(FeatureLevel.NEWEST)
-                .build();
-        boolean founds = parts.self().founders().contains(parts.self().address());
-        acceptance = new Acceptance(
-                parts.self().name(),
-                !founds,
-                !parts.self().supernodes().isEmpty(),
-                parts.identity(),
-                System::nanoTime,
-                parts.failed());
+        locators.add(contact::nextVoter);
         GroupCalls calls = ApiLocator.calls(channels, locators);
-        node = storageNode(self, calls);
+        SharedParts shared = new SharedParts(
+                parts.self(),
+                address,
+                parts.wire().security().system(),
+                channels.wire(),
+                calls,
+                contact,
+                served,
+                scrubs,
+                threads.parts);
         mirror = group.map(present -> mirror(present, calls));
-        reporter = new Reporter(
-                parts,
-                self,
-                node,
-                new MetadataRoles(group, leader, mirror),
-                supernodes,
+        first = parts.first().map(disk -> firstNode(shared, disk, group, supernodes));
+        further.follow(shared);
+        first.ifPresent(node -> beginFirst(node, supernodes, served));
+        group.ifPresent(this::beginMetadata);
+        NodeThreads.everySecond(threads.disks, "configuration of the disks", () -> further.follow(shared));
+        NodeThreads.everySecond(threads.disks, REPORT, this::reportDisks);
+    }
+
+    private boolean isReplicaUsable() {
+        return parts.group().orElseThrow().leadership().leads()
+                || (isInGroup() && firstParts().probe().inService());
+    }
+
+    /** Returns false if the leader has said that the replica of this process is not a member of the Raft group. */
+    boolean isInGroup() {
+        return !contact.isOutsideGroup();
+    }
+
+    /** Only a process whose data directory is open has a replica. */
+    private DiskParts firstParts() {
+        return parts.first().orElseThrow();
+    }
+
+    private FirstNode firstNode(
+            SharedParts shared, DiskParts storage, Optional<ContentsGroup> group, SupernodeRequests supernodes) {
+        NodeDescription self = parts.self();
+        FirstDiskGuard guard = new FirstDiskGuard(storage, further, parts.failed());
+        Acceptance acceptance = new Acceptance(
+                self.name(),
+                !self.founders().contains(self.address()),
+                !self.supernodes().isEmpty(),
+                storage.identity(),
+                System::nanoTime,
+                guard::failed);
+        DiskNode disk = new DiskNode(shared, storage, acceptance, () -> mirror.flatMap(MirrorWorker::lag));
+        return new FirstNode(
+                disk,
+                guard,
                 acceptance,
-                capabilityKeys,
-                chunkService.traffic());
-        begin(group, supernodes);
+                new Reporter(
+                        parts,
+                        disk,
+                        contact,
+                        new MetadataRoles(group, leader, mirror),
+                        supernodes,
+                        acceptance,
+                        capabilityKeys,
+                        this::faults));
+    }
+
+    private List<DiskFault> faults() {
+        return Stream.concat(first.flatMap(node -> node.guard().fault()).stream(), further.faults())
+                .toList();
+    }
+
+    /** The further disks have their own report, because that of the first node depends on the data directory. */
+    private void reportDisks() {
+        try {
+            further.report()
+                    .ifPresent(report -> diskReports.refresh(
+                            capabilityKeys,
+                            diskReports.report(report.addAllFaults(faults()).build())));
+        } catch (FsException e) {
+            LOG.debug("the disks will be reported again: {}", e.getMessage());
+        }
+    }
+
+    /** Handles a replica that cannot be opened again. */
+    void replicaFailed(String cause) {
+        first.orElseThrow().guard().failed(cause);
     }
 
     void describe(Metrics metrics) {
         server.describe(metrics);
         channels.describe(metrics);
-        parts.store().describe(metrics);
-        chunkService.describe(metrics);
-        reporter.describe(metrics);
-        parts.background().describe(metrics);
+        first.ifPresent(node -> {
+            node.disk().describe(metrics);
+            node.reporter().describe(metrics);
+        });
+        further.describe(metrics);
     }
 
     ServerAddress address() {
@@ -149,12 +207,17 @@ final class NodeProcess implements AutoCloseable {
     }
 
     StorageNode node() {
-        return node;
+        return first.orElseThrow().disk().node();
     }
 
     /** As {@link Acceptance#listen}. The listener may block; that delays only reports to the supernode. */
     void listen(Consumer<String> status) {
-        acceptance.listen(now -> NodeThreads.soon(threads.reports, "service status", () -> status.accept(now)));
+        Consumer<String> relay = now -> NodeThreads.soon(threads.reports, "service status", () -> status.accept(now));
+        first.ifPresent(node -> node.acceptance().listen(relay));
+        CompletableFuture<Void> unused = first.map(node -> node.guard().abandoned())
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(faults().get(0).getCause()))
+                .thenAccept(cause -> relay.accept("serving without its data directory: " + cause));
     }
 
     NodeThreads threads() {
@@ -169,20 +232,18 @@ final class NodeProcess implements AutoCloseable {
     /** Transfers leadership and announces a planned stop. Blocks for a few seconds at most. */
     void announceStop() {
         parts.group().ifPresent(ReplicatedGroup::stepDown);
-        if (!parts.self().supernodes().isEmpty()) {
-            reporter.announceStop();
-            NodeThreads.soon(threads.reports, REPORT, reporter::report);
-        }
-        node.announceStop(threads.beats);
+        CompletableFuture<Void> others = further.announceStop();
+        NodeThreads.soon(threads.disks, REPORT, this::reportDisks);
+        first.ifPresent(node -> {
+            CompletableFuture<Void> announced = node.disk().announceStop();
+            reportSoon(node);
+            announced.join();
+        });
+        others.join();
     }
 
     private String ownAddress() {
         return address.api();
-    }
-
-    private NodeId self() {
-        int id = parts.identity().nodeId();
-        return id == 0 ? NOT_JOINED : new NodeId(id);
     }
 
     /** Only the leader can answer this. */
@@ -197,24 +258,25 @@ final class NodeProcess implements AutoCloseable {
                 group,
                 parts.settings(),
                 locator,
-                () -> parts.store().usage().usableFreeBytes() > 0,
+                () -> firstParts().store().usage().usableFreeBytes() > 0,
                 task -> NodeThreads.soon(threads.leader, "leadership", task),
                 new PackPorts(
-                        new ChunkIo(channels.wire(), parts.background().bandwidth()::charge, PACK_READ_TIMEOUT),
+                        new ChunkIo(channels.wire(), firstParts().background().bandwidth()::charge, PACK_READ_TIMEOUT),
                         threads.packReads,
-                        () -> parts.background().bandwidth().take(0)),
+                        () -> firstParts().background().bandwidth().take(0)),
                 TimeSource.SYSTEM,
                 new SplittableRandom(),
                 UUID::randomUUID,
                 parts.wire().security().system()::id);
     }
 
-    private RpcServer serve(CapabilityGuard guard) throws IOException {
+    private RpcServer serve(ServedDisks served, ScrubService scrubs, CapabilityGuard guard) throws IOException {
         List<ServerServiceDefinition> services = new ArrayList<>();
-        services.add(new ChunkControlService(this::self, parts.store(), report::damaged).bindService());
-        services.add(scrubService().bindService());
-        parts.group()
-                .ifPresent(group -> services.add(new PromotionService(parts.self(), group, channels).bindService()));
+        services.add(new ChunkControlService(served).bindService());
+        services.add(scrubs.bindService());
+        services.add(parts.group()
+                .map(group -> new PromotionService(parts.self(), further, group, channels).bindService())
+                .orElseGet(() -> PromotionService.withoutReplica(parts.self(), further)));
         leader.ifPresent(present -> services.addAll(present.services()));
         services.addAll(parts.hostedServices().services());
         List<ServerServiceDefinition> guarded = services.stream()
@@ -233,18 +295,6 @@ final class NodeProcess implements AutoCloseable {
             channels.close();
             throw failure;
         }
-    }
-
-    private ScrubService scrubService() {
-        BackgroundParts background = parts.background();
-        return new ScrubService(
-                this::self,
-                parts.store(),
-                background.scrubbed(),
-                new CopyVerifier(parts.store(), report, background.scrubbed()),
-                background.bandwidth()::charge,
-                threads.upkeep,
-                InstantSource.system());
     }
 
     private ServerAddress actualAddress() {
@@ -266,99 +316,70 @@ final class NodeProcess implements AutoCloseable {
                         new LocalMirrorStore(
                                 group,
                                 leader.orElseThrow().lostChunks(),
-                                bytes -> place(calls, bytes),
+                                request -> calls.callOnce(ContentsGrpc.getAllocateMethod(), request),
                                 new ChunkIo(channels.wire(), written -> {})),
                         new MirrorClusters(channels, supernodes, threads.reports),
                         threads.parts,
-                        parts.background().bandwidth()::takeAtFullRate,
-                        parts.background().bandwidth()::charge,
-                        parts.background().running(),
+                        firstParts().background().bandwidth()::takeAtFullRate,
+                        firstParts().background().bandwidth()::charge,
+                        firstParts().background().running(),
                         TimeSource.SYSTEM),
                 this::mirrorSoon);
-    }
-
-    private static AllocateReply place(GroupCalls calls, int bytes) {
-        AllocateRequest request =
-                AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build();
-        return calls.callOnce(ContentsGrpc.getAllocateMethod(), request);
     }
 
     private void mirrorSoon() {
         NodeThreads.soon(threads.mirror, MIRROR, () -> mirror.ifPresent(MirrorWorker::tick));
     }
 
-    private StorageNode storageNode(JoinRequest self, GroupCalls calls) {
-        NodeTasks tasks = new NodeTasks(
-                parts,
-                new CopyTasks(
-                        new ChunkCopier(parts.store(), channels.wire(), COPY_TIMEOUT),
-                        parts.background(),
-                        report,
-                        threads.copies,
-                        this::beatSoon),
-                new Compactor(
-                        calls,
-                        new ChunkIo(channels.wire(), parts.background().bandwidth()::charge),
-                        parts.background().bandwidth(),
-                        threads.parts),
-                calls,
-                report,
-                threads.upkeep,
-                this::beatSoon);
-        TaskReport visible =
-                new TaskReport(parts.background(), () -> mirror.flatMap(MirrorWorker::lag), InstantSource.system());
-        return new StorageNode(parts, self, calls, report, tasks, visible, acceptance);
+    private void beginFirst(FirstNode node, SupernodeRequests supernodes, ServedDisks served) {
+        node.disk().start();
+        NodeThreads.everySecond(threads.disks, "check of the data directory", () -> {
+            if (served.hasSeveral()) {
+                node.guard().check();
+            }
+        });
+        if (!parts.self().supernodes().isEmpty()) {
+            NodeThreads.everySecond(threads.reports, REPORT, () -> {
+                node.reporter().report();
+                node.acceptance().tick(supernodes.trouble(), supernodes.isClusterUnknown(), node().trouble());
+            });
+        }
+        // The supernode uses a node only after its first report.
+        CompletableFuture<Void> unused = node().joined().thenRun(() -> reportSoon(node));
+        // Send a heartbeat to a new leader at once, and report the new leader to the supernode.
+        parts.group()
+                .ifPresent(group -> group.addListener(now -> {
+                    node.disk().beatSoon();
+                    further.beatSoon();
+                    reportSoon(node);
+                }));
     }
 
-    private void begin(Optional<ContentsGroup> group, SupernodeRequests supernodes) {
-        leader.ifPresent(
-                present -> NodeThreads.everySecond(threads.leader, "periodic work of the leader", present::tick));
-        leader.ifPresent(present -> NodeThreads.everySecond(threads.packing, "packing", present::pack));
-        group.ifPresent(present -> NodeThreads.everySecond(
-                threads.packing, "compaction of the metadata", new StateShrinker(present)::tick));
-        NodeThreads.everySecond(threads.beats, "heartbeat", () -> {
-            node.beat();
-            parts.background()
-                    .bandwidth()
-                    .setLoad(Math.max(node.load().getCpu(), node.load().getDiskBusy()));
-        });
-        NodeThreads.everySecond(threads.scrub, "scrub", scrubber()::tick);
-        group.ifPresent(present -> NodeThreads.everySecond(
-                threads.scrub,
-                "scrub of the metadata",
-                new StateScrub(
-                                present.group(),
-                                address::raft,
-                                parts.background().scrubInterval(),
-                                InstantSource.system())::tick));
-        mirror.ifPresent(present -> NodeThreads.everySecond(threads.mirror, MIRROR, present::tick));
-        // Send a heartbeat to a new leader at once, and report the new leader to the supernode.
-        group.ifPresent(present -> present.group().addListener(now -> beatSoon()));
+    private void reportSoon(FirstNode node) {
         if (!parts.self().supernodes().isEmpty()) {
-            Runnable reportSoon = () -> NodeThreads.soon(threads.reports, REPORT, reporter::report);
-            NodeThreads.everySecond(threads.reports, REPORT, () -> {
-                reporter.report();
-                acceptance.tick(supernodes.trouble(), supernodes.isClusterUnknown(), node.trouble());
-            });
-            // The supernode uses a node only after its first report.
-            CompletableFuture<Void> unused = node.joined().thenRun(reportSoon);
-            group.ifPresent(present -> present.group().addListener(now -> reportSoon.run()));
+            NodeThreads.soon(threads.reports, REPORT, node.reporter()::report);
         }
     }
 
-    private Scrubber scrubber() {
-        BackgroundParts background = parts.background();
-        return new Scrubber(
-                parts.store(),
-                report,
-                background.scrubbed(),
-                background.bandwidth(),
-                background.scrubInterval(),
-                InstantSource.system());
-    }
-
-    private void beatSoon() {
-        NodeThreads.soon(threads.beats, "heartbeat", () -> node().beat());
+    private void beginMetadata(ContentsGroup group) {
+        ClusterLeader role = leader.orElseThrow();
+        NodeThreads.everySecond(threads.leader, "periodic work of the leader", role::tick);
+        NodeThreads.everySecond(threads.disks, "transfer of leadership", () -> {
+            if (!firstParts().probe().inService()) {
+                group.group().stepDown();
+            }
+        });
+        NodeThreads.everySecond(threads.packing, "packing", role::pack);
+        NodeThreads.everySecond(threads.packing, "compaction of the metadata", new StateShrinker(group)::tick);
+        NodeThreads.everySecond(
+                threads.scrub,
+                "scrub of the metadata",
+                new StateScrub(
+                                group.group(),
+                                address::raft,
+                                firstParts().background().scrubInterval(),
+                                InstantSource.system())::tick);
+        NodeThreads.everySecond(threads.mirror, MIRROR, mirror.orElseThrow()::tick);
     }
 
     /** Stops the server first, so that no client waits for a reply that will not come. */
@@ -368,12 +389,12 @@ final class NodeProcess implements AutoCloseable {
         leader.ifPresent(ClusterLeader::close);
         server.close();
         chunkService.close();
-        parts.background().bandwidth().close();
+        further.close();
+        first.ifPresent(node -> node.disk().close());
         threads.close();
         channels.close();
-        parts.identity().inodeMark().flush();
+        parts.first().ifPresent(disk -> disk.identity().inodeMark().flush());
         parts.group().ifPresent(ReplicatedGroup::close);
         parts.wire().close();
-        parts.store().close();
     }
 }

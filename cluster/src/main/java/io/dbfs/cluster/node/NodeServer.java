@@ -1,9 +1,7 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.chunk.store.ChunkFormat;
-import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
-import io.dbfs.cluster.chunk.store.FileChunkStore;
+import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.common.DataDirectory;
@@ -14,11 +12,12 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReplicatedGroup.Member;
+import io.dbfs.proto.DiskFacts;
+import io.dbfs.proto.DiskFault;
 import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.jraft.GroupConfig;
 import io.dbfs.raft.jraft.JRaftGroups;
-import io.dbfs.raft.jraft.ReplicaSpace;
 import io.dbfs.raft.jraft.ReplicaSpec;
 import io.dbfs.raft.jraft.RestoredReplica;
 import io.dbfs.raft.rocksdb.RocksKvStore;
@@ -28,9 +27,11 @@ import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.audit.AuditedCalls;
 import io.dbfs.support.host.DiskSpace;
+import io.dbfs.support.host.HostStatistics;
 import io.dbfs.support.host.OshiHostStatistics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -44,17 +45,15 @@ import org.slf4j.LoggerFactory;
 /** A running storage node. Thread-safe. */
 public final class NodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
-    private static final long RESERVE_BYTES_MAX = 1L << 30;
-    private static final int RESERVE_DISK_SHARE = 50;
 
-    private final DataDirectory directory;
+    private final Optional<DataDirectory> directory;
     private final JRaftGroups groups;
     private final NodeProcess process;
     private final AuditLog audit;
     private final CompletableFuture<String> failed;
 
     private NodeServer(
-            DataDirectory directory,
+            Optional<DataDirectory> directory,
             JRaftGroups groups,
             NodeProcess process,
             AuditLog audit,
@@ -68,7 +67,7 @@ public final class NodeServer implements AutoCloseable {
 
     /** Starts a node without further services. */
     public static NodeServer start(NodeConfig config) throws IOException {
-        return start(config, HostedServices.NONE, TransportSecurity.off());
+        return start(config, HostedServices.NONE, List::of, TransportSecurity.off());
     }
 
     /**
@@ -80,13 +79,14 @@ public final class NodeServer implements AutoCloseable {
      *     one line for the user
      * @throws IOException if the disk fails or an address cannot be bound
      */
-    public static NodeServer start(NodeConfig config, HostedServices hostedServices, TransportSecurity security)
+    public static NodeServer start(
+            NodeConfig config, HostedServices hostedServices, DiskSource disks, TransportSecurity security)
             throws IOException {
         DataDirectory directory =
                 DataDirectory.open(config.dataDirectory(), "node", config.self().cluster());
         JRaftGroups groups = new JRaftGroups(InstantSource.system(), System::nanoTime);
         try {
-            return start(config, hostedServices, security.identified(), directory, groups);
+            return start(config, hostedServices, disks, security.identified(), directory, groups);
         } catch (IOException | RuntimeException failure) {
             groups.close();
             directory.close();
@@ -97,16 +97,17 @@ public final class NodeServer implements AutoCloseable {
     private static NodeServer start(
             NodeConfig config,
             HostedServices hostedServices,
+            DiskSource disks,
             TransportSecurity security,
             DataDirectory directory,
             JRaftGroups groups)
             throws IOException {
-        NodeDirectories directories = NodeDirectories.of(config);
-        NodeIdentity identity = loadIdentity(directories, security.system());
+        OshiHostStatistics statistics = new OshiHostStatistics(directory.path());
+        identify(NodeDirectories.of(config), security.system());
         SupernodeAddresses supernodes = new SupernodeAddresses(config.self().supernodes());
         SupernodeFile.keep(supernodes, directory.path(), hostedServices.supernodes());
-        FileChunkStore store = FileChunkStore.open(
-                ChunkStoreOptions.of(directories.chunks(), reserveBytes(config)).withDirectIo(config.directIo()));
+        DiskParts first = openFirst(config, statistics);
+        ChunkStore store = first.store();
         // Use the old format until the supernode confirms that a downgrade is no longer possible.
         store.writeAs(ChunkFormat.BLOCKS);
         WireServer wire;
@@ -117,9 +118,10 @@ public final class NodeServer implements AutoCloseable {
             throw failure;
         }
         CompletableFuture<String> failed = new CompletableFuture<>();
+        CompletableFuture<String> replicaFailed = new CompletableFuture<>();
         ReplicatedGroup group;
         try {
-            group = openGroup(config, directory, groups, wire, failed::complete);
+            group = openGroup(config, directory, groups, wire, replicaFailed::complete);
         } catch (IOException | RuntimeException failure) {
             wire.close();
             store.close();
@@ -133,13 +135,11 @@ public final class NodeServer implements AutoCloseable {
                     config.self(),
                     wire,
                     config.leading(),
-                    identity,
-                    store,
-                    new OshiHostStatistics(directory.path()),
+                    Optional.of(first),
+                    Optional.of(new FurtherDisks.Setup(config, disks, statistics, Optional.empty())),
                     Optional.of(group),
                     Optional.empty(),
                     supernodes,
-                    BackgroundParts.of(config.background(), ScrubProgress.load(directory.path())),
                     new AuditedCalls(audit),
                     hostedServices,
                     failed::complete));
@@ -149,6 +149,13 @@ public final class NodeServer implements AutoCloseable {
             store.close();
             throw failure;
         }
+        begin(config, process, group, replicaFailed);
+        return new NodeServer(Optional.of(directory), groups, process, audit, failed);
+    }
+
+    private static void begin(
+            NodeConfig config, NodeProcess process, ReplicatedGroup group, CompletableFuture<String> replicaFailed) {
+        CompletableFuture<Void> unused = replicaFailed.thenAccept(process::replicaFailed);
         RaftMembership membership = new RaftMembership(new ContentsGroup(group), process::memberChange);
         NodeThreads.everySecond(process.threads().leader, "membership of the group", membership::tick);
         LOG.info(
@@ -156,16 +163,77 @@ public final class NodeServer implements AutoCloseable {
                 config.self().name(),
                 config.self().cluster(),
                 process.address().api());
-        return new NodeServer(directory, groups, process, audit, failed);
     }
 
-    private static NodeIdentity loadIdentity(NodeDirectories directories, SystemIdentity system) throws IOException {
-        NodeIdentity identity = NodeIdentity.load(directories);
+    private static void identify(NodeDirectories directories, SystemIdentity system) throws IOException {
+        directories.requireOwn();
         system.storeIn(directories.both());
-        if (!identity.accepted()) {
+        if (!NodeIdentity.wasAccepted(directories.data())) {
             system.markNew();
         }
-        return identity;
+    }
+
+    private static DiskParts openFirst(NodeConfig config, HostStatistics statistics) throws IOException {
+        DiskConfig disk = new DiskConfig(
+                config.self().name(), config.dataDirectory(), config.disk().diskClass());
+        DiskFacts facts = DiskParts.examine(disk)
+                .setMetadataOnly(!config.disk().storesChunks())
+                .build();
+        return DiskParts.open(config, disk.name(), disk.path(), facts, statistics, DiskProbe.of(config.leading()));
+    }
+
+    /** Starts a process whose data directory is unusable for the given cause. It serves only its further disks. */
+    public static NodeServer startWithoutData(
+            NodeConfig config,
+            HostedServices hostedServices,
+            DiskSource disks,
+            TransportSecurity security,
+            String cause)
+            throws IOException {
+        DiskFault fault = DiskFault.newBuilder()
+                .setNode(config.self().name())
+                .setDisk(DiskFacts.newBuilder().setPath(config.dataDirectory().toString()))
+                .setCause(cause)
+                .build();
+        FurtherDisks.Setup further =
+                new FurtherDisks.Setup(config, disks, new OshiHostStatistics(Path.of("/")), Optional.of(fault));
+        SupernodeAddresses supernodes = new SupernodeAddresses(config.self().supernodes());
+        supernodes.listen(current -> hostedServices.supernodes().accept(supernodes.get()));
+        CompletableFuture<String> failed = new CompletableFuture<>();
+        AuditLog audit = new AuditLog(Optional.empty(), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
+        WireServer wire = WireServer.start(wireBind(config).resolve(), List.of(), security.identified());
+        try {
+            NodeProcess process = new NodeProcess(new NodeParts(
+                    config.self(),
+                    wire,
+                    config.leading(),
+                    Optional.empty(),
+                    Optional.of(further),
+                    Optional.empty(),
+                    Optional.empty(),
+                    supernodes,
+                    new AuditedCalls(audit),
+                    hostedServices,
+                    failed::complete));
+            LOG.error("{}; the other disks of this process remain in service", cause);
+            return new NodeServer(
+                    Optional.empty(),
+                    new JRaftGroups(InstantSource.system(), System::nanoTime),
+                    process,
+                    audit,
+                    failed);
+        } catch (IOException | RuntimeException failure) {
+            wire.close();
+            throw failure;
+        }
+    }
+
+    /** Prepares a further disk for a cluster that is restored from a backup, which then recognizes the disk by its name. */
+    public static void restoreDisk(Path directory) throws IOException {
+        FileChannel lock = DataDirectory.lock(directory);
+        try (lock) {
+            NodeIdentity.delete(directory);
+        }
     }
 
     /** Whether a data directory belongs to a node that has been in service. */
@@ -175,7 +243,7 @@ public final class NodeServer implements AutoCloseable {
 
     /** Registers the metrics of this node. */
     public void describe(Metrics metrics) {
-        groups.describe(metrics);
+        groups.describe(metrics.onlyWhile(() -> directory.isPresent() && process.isInGroup()));
         process.describe(metrics);
     }
 
@@ -230,6 +298,10 @@ public final class NodeServer implements AutoCloseable {
         process.close();
         audit.close();
         groups.close();
+        directory.ifPresent(NodeServer::release);
+    }
+
+    private static void release(DataDirectory directory) {
         try {
             directory.close();
         } catch (IOException e) {
@@ -318,13 +390,5 @@ public final class NodeServer implements AutoCloseable {
                 .anyMatch(member ->
                         member.raftAddress().equals(config.self().address().raft()));
         return founds ? founders : List.of();
-    }
-
-    private static long reserveBytes(NodeConfig config) throws IOException {
-        if (config.reserveBytes() >= 0) {
-            return ReplicaSpace.reserveBytes(config.reserveBytes());
-        }
-        long diskBytes = DiskSpace.of(config.dataDirectory()).totalBytes();
-        return ReplicaSpace.reserveBytes(Math.min(RESERVE_BYTES_MAX, diskBytes / RESERVE_DISK_SHARE));
     }
 }

@@ -51,7 +51,7 @@ final class NodeTasks {
      * @param whenDone called after deletions, to ask for more work
      */
     NodeTasks(
-            NodeParts parts,
+            DiskParts parts,
             CopyTasks copies,
             Compactor compactor,
             GroupCalls leader,

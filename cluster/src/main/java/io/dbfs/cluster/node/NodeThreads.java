@@ -17,13 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads of one node. */
+/** The threads that the disks of a process share. */
 final class NodeThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeThreads.class);
-    /** Deletions, verifications, compactions and audits do not wait for each other. */
-    private static final int UPKEEP = 4;
 
-    private static final int SCRUBS = 2;
     /** A task reads parts while it writes others. */
     private static final int PARTS = 2 * ParallelParts.PARTS_MAX;
 
@@ -33,18 +30,15 @@ final class NodeThreads implements AutoCloseable {
 
     /** Periodic work of the leader, and timers; never blocks. */
     final ScheduledExecutorService leader;
-    /** Calls the cluster's leader. */
-    final ScheduledExecutorService beats;
+    /** Checks the data directory, follows the configured disks, and reports these. Each of the three may block. */
+    final ScheduledExecutorService disks;
     /** Calls the supernode. */
     final ScheduledExecutorService reports;
-    /** Verifies all chunks, waiting for bandwidth most of the time, and the metadata. */
+    /** Verifies the metadata. */
     final ScheduledExecutorService scrub;
     /** Copies files from another cluster, while this node leads a mirror. */
     final ScheduledExecutorService mirror;
-    /** Copies chunks to this node: one thread for each, because moves wait for bandwidth and must not delay repairs. */
-    final ExecutorService copies;
-    /** Deletes, verifies and compacts. */
-    final ExecutorService upkeep;
+
     /** Runs the parts of compactions and mirror copies, while their parent tasks wait. */
     final ExecutorService parts;
 
@@ -58,17 +52,16 @@ final class NodeThreads implements AutoCloseable {
         packing = Executors.newScheduledThreadPool(2, DaemonThreads.factory(node + "-pack"));
         packReads = workers(node + "-pack-read", PACK_READS, PACK_READS_WAITING_MAX);
         leader = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-leader"));
-        beats = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-beat"));
+        disks = Executors.newScheduledThreadPool(3, DaemonThreads.factory(node + "-disks"));
         reports = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-report"));
-        scrub = Executors.newScheduledThreadPool(SCRUBS, DaemonThreads.factory(node + "-scrub"));
+        scrub = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-state-scrub"));
         mirror = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-mirror"));
-        copies = workers(node + "-copy", CopyTasks.PARALLEL_MAX);
-        upkeep = workers(node + "-work", UPKEEP);
+
         parts = workers(node + "-part", PARTS);
     }
 
     /** Creates a pool whose threads exit when idle. */
-    private static ExecutorService workers(String name, int threads) {
+    static ExecutorService workers(String name, int threads) {
         return workers(name, threads, WORK_MAX);
     }
 
@@ -100,8 +93,11 @@ final class NodeThreads implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ExecutorService> all =
-                List.of(beats, reports, scrub, copies, upkeep, parts, mirror, packing, packReads, leader);
+        finish(List.of(disks, reports, scrub, parts, mirror, packing, packReads, leader));
+    }
+
+    /** Shuts executors down, and waits a few seconds for each. */
+    static void finish(List<ExecutorService> all) {
         all.forEach(ExecutorService::shutdown);
         for (ExecutorService executor : all) {
             if (!DaemonThreads.finish(executor)) {

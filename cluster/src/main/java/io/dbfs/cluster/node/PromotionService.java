@@ -21,6 +21,7 @@ import io.dbfs.raft.Replies;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.ReplyFuture;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.HashSet;
@@ -44,10 +45,29 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
     private final ContentsGroup contents;
     private final ReplicatedGroup group;
     private final Channels channels;
+    private final FurtherDisks disks;
     private final Replies replies =
             new Replies(leader -> "", (operation, cause) -> operation + " failed; see the log of the node");
 
-    PromotionService(NodeDescription self, ReplicatedGroup group, Channels channels) {
+    /** Returns the service of a process without a replica, whose disks must survive a promotion too. */
+    static ServerServiceDefinition withoutReplica(NodeDescription self, FurtherDisks disks) {
+        return new NodePromotionGrpc.NodePromotionImplBase() {
+            @Override
+            public void describeSurvivor(DescribeSurvivorRequest request, StreamObserver<Survivor> client) {
+                client.onNext(names(self, disks).clearName().build());
+                client.onCompleted();
+            }
+        }.bindService();
+    }
+
+    private static Survivor.Builder names(NodeDescription self, FurtherDisks disks) {
+        return Survivor.newBuilder()
+                .setName(self.name())
+                .addAllDisks(disks.configured().stream().map(DiskConfig::name).toList());
+    }
+
+    PromotionService(NodeDescription self, FurtherDisks disks, ReplicatedGroup group, Channels channels) {
+        this.disks = disks;
         this.self = self;
         this.contents = new ContentsGroup(group);
         this.group = group;
@@ -73,8 +93,7 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
     }
 
     private Survivor describe() {
-        Survivor.Builder survivor = Survivor.newBuilder()
-                .setName(self.name())
+        Survivor.Builder survivor = names(self, disks)
                 .setRaftAddress(self.address().raft())
                 .setHasLeader(!group.leadership().leaderRaftAddress().isEmpty());
         if (group.health().state() == ReplicaHealth.State.RUNNING) {
@@ -109,7 +128,9 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
 
     /** A lost node may have applied changes that this one lacks, so it must never rejoin with its metadata. */
     private CompletableFuture<PromoteNodeReply> removeAllBut(List<Survivor> survivors, boolean repeated) {
-        Set<String> kept = survivors.stream().map(Survivor::getName).collect(Collectors.toSet());
+        Set<String> kept = survivors.stream()
+                .flatMap(survivor -> Stream.concat(Stream.of(survivor.getName()), survivor.getDisksList().stream()))
+                .collect(Collectors.toSet());
         return contents.read(ContentsView::nodes).thenCompose(nodes -> {
             List<NodeRecord> lost = nodes.stream()
                     .filter(node -> !kept.contains(node.getName()))

@@ -38,16 +38,17 @@ final class RaftMembership {
         } else if (isDrained()
                 && group.group().members().stream().filter(Member::votes).count() > 1) {
             // A leader must step down before it can give up its vote.
-            LOG.info("this node is drained and is transferring leadership");
+            LOG.info("this node gives up its vote and is transferring leadership");
             group.group().stepDown();
         }
     }
 
-    /** Whether this node, which leads, is drained or about to be. */
+    /** Whether this node, which leads, is drained or gives up its replica. */
     private boolean isDrained() {
         String self = group.group().leadership().leaderRaftAddress();
         return group.readNow(ContentsView::nodes).stream()
-                .anyMatch(node -> node.getDrained() && node.getRaftAddress().equals(self));
+                .anyMatch(node -> (node.getDrained() || node.getRetiring())
+                        && node.getRaftAddress().equals(self));
     }
 
     private void begin(VoterPolicy.Change due) {

@@ -1,9 +1,7 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.chunk.ChunkTraffic;
 import io.dbfs.cluster.chunk.store.ChunkFormat;
 import io.dbfs.cluster.chunk.store.ChunkStore;
-import io.dbfs.cluster.chunk.store.ChunkUsage;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
@@ -14,7 +12,6 @@ import io.dbfs.cluster.task.CopyHistogram;
 import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.Version;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.CapabilityKeys;
 import io.dbfs.common.security.SystemIdentity;
@@ -25,9 +22,9 @@ import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.DiskFault;
 import io.dbfs.proto.EnabledNode;
 import io.dbfs.proto.Health;
-import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
@@ -35,9 +32,7 @@ import io.dbfs.proto.NodeState;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
-import io.dbfs.proto.StorageFigures;
 import io.dbfs.support.host.ProcessProbe;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,11 +55,13 @@ final class Reporter {
     /** Number of initial members in this node's configuration. */
     private final int founders;
 
-    private final JoinRequest self;
+    private final DiskNode disk;
+    private final ClusterContact contact;
+    private final Supplier<List<DiskFault>> faults;
     private final NodeIdentity identity;
     private final SystemIdentity system;
     private final ChunkStore store;
-    private final StorageNode node;
+
     private final MetadataRoles roles;
     private final LongSupplier nanoTime;
     private final SupernodeRequests supernodes;
@@ -72,11 +69,11 @@ final class Reporter {
     private final IntSupplier transfers;
     private final Supplier<List<EnabledNode>> neighbors;
     private final CapabilityKeys capabilityKeys;
-    private final ChunkTraffic traffic;
+
     private final ProcessProbe process;
-    private final BackgroundParts background;
+
     private int failures;
-    private volatile boolean stopping;
+
     /** The last report. */
     private volatile NodeReport last = NodeReport.getDefaultInstance();
 
@@ -85,21 +82,23 @@ final class Reporter {
      */
     Reporter(
             NodeParts parts,
-            JoinRequest self,
-            StorageNode node,
+            DiskNode disk,
+            ClusterContact contact,
             MetadataRoles roles,
             SupernodeRequests supernodes,
             Acceptance acceptance,
             CapabilityKeys capabilityKeys,
-            ChunkTraffic traffic) {
+            Supplier<List<DiskFault>> faults) {
         this.cluster = parts.self().cluster();
         this.replicas = parts.settings().replicas();
         this.founders = parts.self().founders().size();
-        this.self = self;
-        this.identity = parts.identity();
+        this.disk = disk;
+        this.contact = contact;
+        this.faults = faults;
+        this.identity = disk.parts().identity();
         this.system = parts.wire().security().system();
-        this.store = parts.store();
-        this.node = node;
+        this.store = disk.parts().store();
+
         this.roles = roles;
         this.nanoTime = System::nanoTime;
         this.supernodes = supernodes;
@@ -107,14 +106,8 @@ final class Reporter {
         this.transfers = parts.hostedServices().running();
         this.neighbors = parts.hostedServices().neighbors();
         this.capabilityKeys = capabilityKeys;
-        this.traffic = traffic;
-        this.process = new ProcessProbe(parts.wire().security(), InstantSource.system());
-        this.background = parts.background();
-    }
 
-    /** Marks all further reports as those of a planned stop. */
-    void announceStop() {
-        stopping = true;
+        this.process = new ProcessProbe(parts.wire().security(), InstantSource.system());
     }
 
     /**
@@ -126,10 +119,7 @@ final class Reporter {
                 "dbfs_host_cpu_ratio",
                 "CPU utilization of this host, from 0 to 1.",
                 () -> last.getLoad().getCpu());
-        metrics.gauge(
-                "dbfs_host_disk_busy_ratio",
-                "Utilization of the node's disk, from 0 to 1.",
-                () -> last.getLoad().getDiskBusy());
+
         ofCluster(metrics, "dbfs_cluster_files", "Files in the cluster.", ClusterFigures::getFiles);
         ofCluster(
                 metrics,
@@ -197,7 +187,7 @@ final class Reporter {
 
     /** Sends one report, while the node belongs to its cluster. Repeated failures are logged once. */
     void report() {
-        if (identity.nodeId() == 0 || node.hasLeft() || node.isDuplicate()) {
+        if (!disk.isReported()) {
             return;
         }
         try {
@@ -217,11 +207,9 @@ final class Reporter {
             if (reply.getDeletedEpochsCount() > 0) {
                 roles.leader().ifPresent(leader -> leader.forgetSnapshots(reply.getDeletedEpochsList()));
             }
-            if (reply.getCapabilityKey() != capabilityKeys.newest()) {
-                capabilityKeys.replace(supernodes.capabilityKeys());
-            }
+            supernodes.refresh(capabilityKeys, reply);
             if (failures >= FAILURES_LOGGED) {
-                LOG.info("node {} can reach the supernode again", self.getName());
+                LOG.info("node {} can reach the supernode again", disk.parts().name());
             }
             failures = 0;
             acceptance.reported();
@@ -231,7 +219,7 @@ final class Reporter {
                 LOG.warn(
                         "node {} cannot report to the supernode: open mounts keep using its data, but status and df omit it"
                                 + " and new mounts may not find its cluster. {}",
-                        self.getName(),
+                        disk.parts().name(),
                         failure.getMessage());
             }
             if (failure.errno() == Errno.EXDEV) {
@@ -259,41 +247,18 @@ final class Reporter {
     }
 
     private NodeReport next() {
-        NodeIdentity.Joined joined = identity.get();
-        ChunkUsage usage = store.usage();
-        NodeReport.Builder report = NodeReport.newBuilder()
-                .setCluster(cluster)
-                .setClusterUuid(joined.clusterUuid())
-                .setNodeId(joined.nodeId())
-                .setNodeName(self.getName())
-                .setAddress(self.getAddress())
-                .setLoad(node.load())
+        NodeReport.Builder report = disk.complete(disk.measure())
                 .setReplicas(replicas)
-                .setVersion(Version.current())
-                .setUsableFreeBytes(usage.usableFreeBytes())
-                .setChunkBytes(usage.bytes())
-                .setFilesystem(store.filesystem())
-                .setStopping(stopping)
-                .setSystemId(system.id())
-                .setHoldsFiles(node.mayHoldFiles())
                 .setInodeMark(identity.inodeMark().get())
                 .addAllForeignPeers(system.foreignPeers().recent())
-                .setKnownLevel(FeatureLevel.NEWEST)
                 .setTransfers(transfers.getAsInt())
                 .setProcess(process.figures())
-                .setStorage(storage())
                 .addAllNeighbors(neighbors.get())
-                .setActivity(traffic.next());
-        roles.group().ifPresent(present -> addLeadership(present, report));
+                .addAllFaults(faults.get());
+        roles.group()
+                .filter(present -> present.leads() || !contact.isOutsideGroup())
+                .ifPresent(present -> addLeadership(present, report));
         return report.build();
-    }
-
-    private StorageFigures storage() {
-        return background
-                .scrubbed()
-                .figures(background.scrubInterval(), Instant.now())
-                .setSyncMicros(store.syncTime().toNanos() / 1000)
-                .build();
     }
 
     private static int activeNodes(ContentsView view) {
@@ -362,6 +327,8 @@ final class Reporter {
                         .setChunksLost(lost.chunks())
                         .setCountingLost(lost.incomplete())
                         .setChunksMisplaced(record.getChunksMisplaced())
+                        .setDisks(record.getDisks())
+                        .setChunksOverflowed(roles.leader().orElseThrow().overflowedChunks())
                         .setFewestReplicas(ReplicaCounts.fewest(record))
                         .setMostReplicas(ReplicaCounts.most(record))
                         .addAllChunksByCopies(CopyHistogram.of(view, lost.chunks()))
@@ -380,6 +347,7 @@ final class Reporter {
                 .setDrains(node.getState() == NodeState.LEAVING)
                 .setMaintenanceUntilMillis(node.getMaintenanceUntilMillis())
                 .setHost(FailureDomain.of(node).host())
+                .setDisk(node.getDisk())
                 .build();
     }
 }

@@ -5,6 +5,7 @@ import io.dbfs.cluster.chunk.store.ChunkUsage;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.HostLoad;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +48,8 @@ final class StorageNode {
     private final NodeIdentity identity;
     private final SystemIdentity system;
     private final String zone;
+    private final ClusterContact contact;
+    private final DiskFacts facts;
     private final ChunkStore store;
     private final HostStatistics statistics;
     private final GroupCalls leader;
@@ -68,20 +72,22 @@ final class StorageNode {
 
     /** {@code self}: this node's name and addresses. */
     StorageNode(
-            NodeParts parts,
+            SharedParts shared,
+            DiskParts parts,
             JoinRequest self,
-            GroupCalls leader,
             HeartbeatReport report,
             NodeTasks tasks,
             TaskReport visible,
             Acceptance acceptance) {
         this.self = self;
         this.identity = parts.identity();
-        this.system = parts.wire().security().system();
-        this.zone = parts.self().domain().zone();
+        this.system = shared.system();
+        this.contact = shared.contact();
+        this.facts = parts.facts();
+        this.zone = shared.self().domain().zone();
         this.store = parts.store();
         this.statistics = parts.statistics();
-        this.leader = leader;
+        this.leader = shared.leader();
         this.report = report;
         this.tasks = tasks;
         this.visible = visible;
@@ -127,8 +133,14 @@ final class StorageNode {
     void announceStop(ScheduledExecutorService beats) {
         stopping = true;
         CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
-        ScheduledFuture<?> tries = beats.scheduleWithFixedDelay(
-                () -> tryToAnnounce(acknowledged), 0, ANNOUNCE_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> tries;
+        try {
+            tries = beats.scheduleWithFixedDelay(
+                    () -> tryToAnnounce(acknowledged), 0, ANNOUNCE_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("node {} is already closed", self.getName());
+            return;
+        }
         try {
             if (acknowledged.get(ANNOUNCE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.info("node {} is stopping; its cluster delays repair until `restart_timeout`", self.getName());
@@ -214,6 +226,7 @@ final class StorageNode {
         duplicateJoins = 0;
         identity.set(new NodeIdentity.Joined(reply.getNodeId(), reply.getClusterUuid()));
         joined = true;
+        contact.joined(reply.getClusterUuid());
         firstJoined.complete(null);
         acceptance.joined();
         LOG.info("node {} is n{} of cluster {}", self.getName(), reply.getNodeId(), reply.getClusterUuid());
@@ -227,8 +240,11 @@ final class StorageNode {
                         + "; give this node another name, or remove the other node with: dbfs node remove "
                         + self.getName());
             case ESTALE ->
-                Optional.of("it was removed from the cluster, or its data directory belongs to another node; to add it"
-                        + " as a new node, start it with an empty data directory (" + refusal.getMessage() + ")");
+                Optional.of("it was removed from the cluster, or its data directory belongs to another node; "
+                        + (facts.getChunksOnly()
+                                ? "on its host, run: dbfs node detach " + self.getName()
+                                : "to add it as a new node, start it with an empty data directory")
+                        + " (" + refusal.getMessage() + ")");
             case EBUSY ->
                 ++duplicateJoins < DUPLICATE_JOINS_MAX
                         ? Optional.empty()
@@ -250,6 +266,7 @@ final class StorageNode {
                 .setChunkBytes(usage.bytes())
                 .setFilesystem(store.filesystem())
                 .setZone(zone)
+                .setDisk(facts)
                 .setAddress(self.getAddress())
                 .setIdleWorkers(tasks.idle());
         report.writeTo(builder);
@@ -257,6 +274,7 @@ final class StorageNode {
         HeartbeatRequest request = builder.build();
         HeartbeatReply reply = leader.callOnce(MembersGrpc.getHeartbeatMethod(), request);
         report.acknowledged(request);
+        contact.onHeartbeat(facts, reply);
         leaving = reply.getLeaving();
         tasks.take(reply);
     }

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.proto.InodeMark;
 import java.io.IOException;
@@ -89,6 +90,7 @@ final class StoredInodeMark {
         unwrittenReports = 0;
         String position = mark.getPosition() == 0 ? "" : " " + Long.toHexString(mark.getPosition());
         try {
+            DataDirectory.requireMounted(file.resolveSibling(""));
             DurableFiles.write(
                     file,
                     Long.toHexString(mark.getLastInode()) + " " + Long.toHexString(mark.getIssuer()) + position + "\n");

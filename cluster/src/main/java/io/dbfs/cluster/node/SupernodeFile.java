@@ -1,5 +1,6 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SupernodeAddresses;
 import java.io.IOException;
@@ -33,6 +34,7 @@ final class SupernodeFile {
         listener.accept(addresses.get());
         addresses.listen(current -> {
             try {
+                DataDirectory.requireMounted(directory);
                 DurableFiles.write(file, String.join("\n", current) + "\n");
             } catch (IOException e) {
                 LOG.warn("the supernode's new addresses {} are not stored in {}: {}", current, file, e.toString());

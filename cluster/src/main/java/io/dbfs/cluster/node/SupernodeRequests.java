@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.security.CapabilityKey;
+import io.dbfs.common.security.CapabilityKeys;
 import io.dbfs.proto.CapabilitiesGrpc;
 import io.dbfs.proto.FindDeletedRequest;
 import io.dbfs.proto.GetCapabilityKeysRequest;
@@ -50,8 +51,14 @@ final class SupernodeRequests {
         return reply;
     }
 
-    /** The keys of capabilities, the newest last. Fails as {@link #report}. */
-    List<CapabilityKey> capabilityKeys() {
+    /** Fetches the keys of capabilities if the reply to a report mentions a new one. Fails as {@link #report}. */
+    void refresh(CapabilityKeys keys, NodeReportReply reply) {
+        if (reply.getCapabilityKey() != keys.newest()) {
+            keys.replace(capabilityKeys());
+        }
+    }
+
+    private List<CapabilityKey> capabilityKeys() {
         return call(CapabilitiesGrpc.getGetCapabilityKeysMethod(), GetCapabilityKeysRequest.getDefaultInstance())
                 .getKeysList()
                 .stream()

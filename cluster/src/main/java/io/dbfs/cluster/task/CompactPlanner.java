@@ -49,7 +49,7 @@ public final class CompactPlanner {
     synchronized List<CompactTask> plan(ContentsView view, int node, int limit) {
         long now = nanoClock.getAsLong();
         inProgress.values().removeIf(deadline -> deadline - now < 0);
-        if (limit <= 0 || new IdleNodes(nodes.idle(), node).take(other -> true)) {
+        if (limit <= 0 || new IdleNodes(nodes.idleProcesses(), node).take(other -> true)) {
             return List.of();
         }
         Assignment assignment = new Assignment(limit);

@@ -6,13 +6,18 @@ import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
 import io.dbfs.cluster.member.FillLevels;
 import io.dbfs.cluster.member.NodeMonitor;
+import io.dbfs.cluster.member.WantedClass;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.CopyTask;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Assigns under-replicated chunks to nodes that ask for work, the most urgent first. A busy node leaves to idle ones what they can do,
@@ -41,6 +49,11 @@ public final class CopyPlanner {
     private final WorkBackoff backoff;
     private final RepairScan waiting = new RepairScan();
     private final RebalancePlanner rebalance;
+    private final MigrationScan migrations = new MigrationScan();
+
+    /** The disk class of a chunk, as of the last scan. */
+    private Function<ChunkRecord, DiskClass> wantedClass = chunk -> WantedClass.ANY;
+
     /** Copies in progress, by chunk. Bounded by the nodes' idle workers. */
     private final Map<ChunkId, Copying> inProgress = new HashMap<>();
 
@@ -79,9 +92,11 @@ public final class CopyPlanner {
                         chunk,
                         tasks,
                         record -> takesMissing(targets, node, record)
-                                && (isEndangered(record)
-                                        || hasFailed(chunk)
-                                        || !idle.take(other -> takesMissing(targets, other, record))));
+                                && (hasFailed(chunk)
+                                        || (mayRepair(view, chunk, record, node, targets)
+                                                && (isEndangered(record)
+                                                        || !idle.take(other -> takesMissing(targets, other, record)
+                                                                && isPreferred(targets, other, record))))));
                 return tasks.size() < limit && !idle.haveEnough();
             });
             if (tasks.size() < limit) {
@@ -102,8 +117,12 @@ public final class CopyPlanner {
                         idle,
                         tasks,
                         visitor -> view.growing(growingAfter, visitor),
-                        (taker, record) ->
-                                targets.hasRoom(taker, length(record)) && takesMissing(targets, taker, record));
+                        (taker, record) -> targets.hasRoom(taker, length(record))
+                                && takesMissing(targets, taker, record)
+                                && isPreferred(targets, taker, record));
+            }
+            if (tasks.isEmpty() && !RebalancePlanner.isRepairDue(view)) {
+                planMigrations(view, node, limit - WORKERS_RESERVED, targets, tasks);
             }
             FillLevels levels = nodes.fillLevels();
             if (tasks.isEmpty() && !idle.take(other -> RebalancePlanner.hasMovesTo(levels, other))) {
@@ -158,28 +177,115 @@ public final class CopyPlanner {
     /** Moves from fuller nodes come last: none while a node has to repair anything. */
     private void planMoves(
             ContentsView view, FillLevels levels, int node, int limit, CopyTargets targets, List<CopyTask> tasks) {
-        rebalance.plan(view, levels, node, limit, (chunk, from) -> {
-            Optional<CopyTask> task = !inProgress.containsKey(chunk) && isDue(chunk)
-                    ? task(
-                            view,
-                            node,
-                            chunk,
-                            record -> targets.hasRoom(node, length(record)) && mayMove(record, from, node))
-                    : Optional.empty();
-            task.ifPresent(found -> {
-                inProgress.put(chunk, new Copying(nanoClock.getAsLong() + TASK_NANOS, node, from));
-                tasks.add(found.toBuilder().setBackground(true).build());
-            });
-            return task.isPresent();
+        rebalance.plan(view, levels, node, limit, (chunk, from) -> planMove(view, chunk, from, node, targets, tasks));
+    }
+
+    /** Continues the search for chunks on the wrong disk class. It is called once per second. */
+    public synchronized void scanClasses(ContentsView view, Instant now) {
+        List<Candidate> candidates = nodes.candidatesAsReported();
+        if (!nodes.records().stream()
+                .filter(node -> !node.getDisk().getMetadataOnly())
+                .map(node -> nodes.diskClass(node.getNodeId()))
+                .toList()
+                .containsAll(DiskClasses.ALL)) {
+            wantedClass = chunk -> WantedClass.ANY;
+            migrations.clear();
+            return;
+        }
+        ContentsRecord cluster = view.cluster();
+        CopyTargets targets = new CopyTargets(candidates);
+        wantedClass = chunk -> WantedClass.of(cluster, chunk, now);
+        migrations.tick(view, record -> {
+            if (!isSettled(record) || onWrongClass(record).findAny().isEmpty()) {
+                return MigrationScan.Need.NOTHING;
+            }
+            if (takers(targets, record)
+                    .anyMatch(to -> migrationSource(record, to).isPresent())) {
+                return MigrationScan.Need.MOVE;
+            }
+            return WantedClass.hasPolicy(cluster, record) ? MigrationScan.Need.SPACE : MigrationScan.Need.NOTHING;
         });
+    }
+
+    private void planMigrations(ContentsView view, int node, int limit, CopyTargets targets, List<CopyTask> tasks) {
+        for (ChunkId chunk : migrations.next()) {
+            if (!isDue(chunk)) {
+                migrations.postpone(chunk);
+            } else if (tasks.size() < limit) {
+                view.chunk(chunk)
+                        .filter(record -> takers(targets, record).anyMatch(to -> to == node))
+                        .flatMap(record -> migrationSource(record, node))
+                        .ifPresent(from -> planMove(view, chunk, from, node, targets, tasks));
+            }
+        }
+    }
+
+    private IntStream takers(CopyTargets targets, ChunkRecord record) {
+        return targets.ofClass(wantedClass.apply(record), record.getReplicasList(), length(record))
+                .mapToInt(Candidate::nodeId);
+    }
+
+    /** A replica on a dead node stays recorded, but does not count. */
+    private Stream<Integer> onWrongClass(ChunkRecord record) {
+        DiskClass wanted = wantedClass.apply(record);
+        return record.getReplicasList().stream()
+                .filter(node -> wanted != WantedClass.ANY
+                        && nodes.diskClass(node) != wanted
+                        && DiskClasses.ALL.contains(nodes.diskClass(node))
+                        && nodes.record(node)
+                                .filter(known -> known.getState() == NodeState.ACTIVE)
+                                .isPresent());
+    }
+
+    private Optional<Integer> migrationSource(ChunkRecord record, int to) {
+        return onWrongClass(record).filter(from -> mayMove(record, from, to)).findFirst();
+    }
+
+    /** An endangered chunk goes to any class, but a nearly full disk still leaves it to one of the right class. */
+    private boolean mayRepair(ContentsView view, ChunkId chunk, ChunkRecord record, int node, CopyTargets targets) {
+        return isPreferred(targets, node, record)
+                || (isEndangered(record) && targets.hasHeadroom(node))
+                || takers(targets, record).anyMatch(other -> view.drops(other, chunk));
+    }
+
+    private boolean isPreferred(CopyTargets targets, int node, ChunkRecord record) {
+        return !targets.leavesToClass(
+                node, wantedClass.apply(record), record.getReplicasList(), domains(record), length(record));
+    }
+
+    synchronized MigrationScan.Backlog migrations() {
+        return migrations.backlog();
+    }
+
+    /** Returns the number of chunks that cannot move to the disk class of their policy. */
+    public synchronized long overflowed() {
+        return migrations.overflowed();
+    }
+
+    /** Returns whether the move was assigned. */
+    private boolean planMove(
+            ContentsView view, ChunkId chunk, int from, int node, CopyTargets targets, List<CopyTask> tasks) {
+        Optional<CopyTask> task = !inProgress.containsKey(chunk) && isDue(chunk)
+                ? task(
+                        view,
+                        node,
+                        chunk,
+                        record -> targets.hasRoom(node, length(record)) && mayMove(record, from, node))
+                : Optional.empty();
+        task.ifPresent(found -> {
+            inProgress.put(chunk, new Copying(nanoClock.getAsLong() + TASK_NANOS, node, from));
+            tasks.add(found.toBuilder().setBackground(true).build());
+        });
+        return task.isPresent();
+    }
+
+    private static boolean isSettled(ChunkRecord record) {
+        return record.getWaitsAt() == 0 && !record.getMisplaced() && !record.getGrowing();
     }
 
     /** Whether a chunk has all of its replicas, and is in as many zones and on as many hosts after the move as before. */
     private boolean mayMove(ChunkRecord record, int from, int to) {
-        if (record.getWaitsAt() != 0
-                || record.getMisplaced()
-                || record.getGrowing()
-                || !WholeReplicas.isWholeOn(record, from)) {
+        if (!isSettled(record) || !WholeReplicas.isWholeOn(record, from)) {
             return false;
         }
         List<Integer> after = new ArrayList<>(record.getReplicasList());
@@ -265,6 +371,7 @@ public final class CopyPlanner {
     /** A copy has ended, successfully or not. */
     synchronized void finished(ChunkId chunk) {
         inProgress.remove(chunk);
+        migrations.finished(chunk);
     }
 
     /** Whether nodes are being filled from fuller ones. */
@@ -278,6 +385,7 @@ public final class CopyPlanner {
         misplacedAfter = 0;
         waiting.clear();
         rebalance.clear();
+        migrations.clear();
     }
 
     private Optional<CopyTask> task(ContentsView view, int node, ChunkId chunk, Predicate<ChunkRecord> suits) {

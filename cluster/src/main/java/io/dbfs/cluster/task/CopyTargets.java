@@ -3,9 +3,11 @@ package io.dbfs.cluster.task;
 import io.dbfs.cluster.contents.state.DomainCount;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
+import io.dbfs.proto.DiskClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which node may store a chunk's next replica: one in a zone without a replica, else one on a host without a replica, if such a
@@ -46,6 +48,27 @@ final class CopyTargets {
     /** Whether {@code node} may store new chunks, and has space for one. */
     boolean hasRoom(int node, long bytes) {
         return candidate(node).filter(own -> own.freeBytes() >= bytes).isPresent();
+    }
+
+    /** Whether a node should leave a missing replica to one of the wanted class that is as far from the other replicas. */
+    boolean leavesToClass(int node, DiskClass wanted, List<Integer> holders, List<FailureDomain> domains, long bytes) {
+        return candidate(node)
+                .filter(own -> !own.suits(wanted))
+                .filter(own -> ofClass(wanted, holders, bytes)
+                        .anyMatch(other ->
+                                other.domain().distance(domains) >= own.domain().distance(domains)))
+                .isPresent();
+    }
+
+    /** Returns the nodes of a class that have room for a chunk, and no replica of it. */
+    Stream<Candidate> ofClass(DiskClass wanted, List<Integer> holders, long bytes) {
+        return candidates.stream()
+                .filter(other ->
+                        other.suits(wanted) && other.freeBytes() >= bytes && !holders.contains(other.nodeId()));
+    }
+
+    boolean hasHeadroom(int node) {
+        return candidate(node).filter(own -> own.suits(own.diskClass())).isPresent();
     }
 
     private Optional<Candidate> candidate(int node) {

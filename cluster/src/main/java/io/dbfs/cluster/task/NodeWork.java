@@ -149,7 +149,10 @@ public final class NodeWork {
                 .toList();
         compacting.forEach(compactions::renew);
         // Compactions run alongside copies, so that a long repair cannot starve them.
-        if (compacting.isEmpty() && report.getIdleWorkers() > 0) {
+        // They need much memory and no local disk, so only the first node of each process gets them.
+        if (compacting.isEmpty()
+                && report.getIdleWorkers() > 0
+                && !report.getDisk().getChunksOnly()) {
             reply.addAllCompactions(compactions.plan(view, node, COMPACTIONS_MAX));
         }
         view.drops(node, chunk -> {
@@ -167,7 +170,7 @@ public final class NodeWork {
 
     /** Lists the running and queued tasks of all nodes. */
     public ListTasksReply tasks(ContentsView view, NodeMonitor nodes, LostChunks lost) {
-        return new TaskList(view, nodes, lost).of(copies.rebalances());
+        return new TaskList(view, nodes, lost, copies.migrations()).of(copies.rebalances());
     }
 
     private synchronized boolean isToCheck(int node) {

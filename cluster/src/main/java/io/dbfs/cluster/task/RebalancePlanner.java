@@ -87,7 +87,7 @@ final class RebalancePlanner {
     }
 
     /** Chunks that wait for a dead node to return cannot be repaired now. */
-    private static boolean isRepairDue(ContentsView view) {
+    static boolean isRepairDue(ContentsView view) {
         return view.cluster().getChunksBelowCopies() > view.cluster().getChunksLost();
     }
 

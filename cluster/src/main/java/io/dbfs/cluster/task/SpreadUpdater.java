@@ -105,7 +105,7 @@ public final class SpreadUpdater {
     private Map<Integer, FailureDomain> domains() {
         Map<Integer, FailureDomain> domains = new TreeMap<>();
         for (NodeRecord node : nodes.records()) {
-            if (node.getState() == NodeState.ACTIVE) {
+            if (node.getState() == NodeState.ACTIVE && !node.getDisk().getMetadataOnly()) {
                 domains.put(node.getNodeId(), FailureDomain.of(node));
             }
         }

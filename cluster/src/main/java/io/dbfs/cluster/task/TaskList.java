@@ -35,9 +35,11 @@ final class TaskList {
     private final ContentsView view;
     private final NodeMonitor nodes;
     private final LostChunks lost;
+    private final MigrationScan.Backlog migrations;
     private final ListTasksReply.Builder reply = ListTasksReply.newBuilder();
 
-    TaskList(ContentsView view, NodeMonitor nodes, LostChunks lost) {
+    TaskList(ContentsView view, NodeMonitor nodes, LostChunks lost, MigrationScan.Backlog migrations) {
+        this.migrations = migrations;
         this.view = view;
         this.nodes = nodes;
         this.lost = lost;
@@ -57,6 +59,10 @@ final class TaskList {
         chunks(TaskKind.TASK_REPAIR, cluster.getChunksBelowCopies() - lost.count(view), this::underReplicated);
         chunks(TaskKind.TASK_SPREAD, cluster.getChunksMisplaced(), this::misplaced);
         chunks(TaskKind.TASK_REPLICATE, cluster.getChunksGrowing(), this::growing);
+        chunks(
+                TaskKind.TASK_MIGRATE,
+                migrations.chunks().size(),
+                files -> migrations.chunks().stream().limit(FILES_MAX).forEach(chunk -> add(files, chunk)));
         reclassifications(cluster);
         if (rebalances) {
             long bytes = nodes.fillLevels().surplusBytes();
@@ -78,6 +84,9 @@ final class TaskList {
                 named.setKind(TaskKind.TASK_SPREAD);
             } else if (task.getKind() == TaskKind.TASK_REPAIR && record.getGrowing()) {
                 named.setKind(TaskKind.TASK_REPLICATE);
+            } else if (task.getKind() == TaskKind.TASK_REBALANCE
+                    && migrations.chunks().contains(new ChunkId(task.getChunk()))) {
+                named.setKind(TaskKind.TASK_MIGRATE);
             }
         });
         return named;
@@ -93,6 +102,7 @@ final class TaskList {
             reply.addWaiting(WaitingTasks.newBuilder()
                     .setKind(kind)
                     .setCount(all - running)
+                    .setMore(kind == TaskKind.TASK_MIGRATE && migrations.isPartial())
                     .addAllInodes(files));
         }
     }

@@ -48,9 +48,10 @@ class ChunkCopierTest {
 
     private Source serve(int number, ChunkStore store) throws IOException {
         NodeId node = new NodeId(number);
+        ServedDisks disks = new ServedDisks();
+        disks.add(new ServedDisk(node::value, store, ChunkServiceOptions.defaults(), torn -> {}, () -> true));
         ChunkService service = new ChunkService(
-                () -> node,
-                store,
+                disks,
                 channels.wire(),
                 ChunkServiceOptions.defaults(),
                 LimitedCallers.refused(),

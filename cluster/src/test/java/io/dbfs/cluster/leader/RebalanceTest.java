@@ -16,12 +16,17 @@ import io.dbfs.cluster.task.WorkBackoff;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.CommitOperation;
+import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.CopyTask;
+import io.dbfs.proto.DiskClass;
+import io.dbfs.proto.DiskFacts;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.testing.Seeds;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,8 +52,9 @@ class RebalanceTest {
     private final NodeMonitor nodes =
             new NodeMonitor(nanos::get, Duration.ofHours(100), Duration.ofHours(100), Duration.ofHours(100));
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
+    private final CopyPlanner planner = new CopyPlanner(nodes, backoff, nanos::get);
     private final NodeWork work = new NodeWork(
-            new CopyPlanner(nodes, backoff, nanos::get),
+            planner,
             new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), nanos::get),
             new VerifyQueue(),
             backoff,
@@ -69,6 +75,7 @@ class RebalanceTest {
         private final List<Long> copied = new ArrayList<>();
         private final List<Long> dropped = new ArrayList<>();
         private int capacity = 250;
+        private DiskClass diskClass = DiskClass.DISK_SSD;
 
         double share() {
             return (double) stored.size() / capacity;
@@ -181,6 +188,50 @@ class RebalanceTest {
         assertEquals(0, run(50), () -> "seed " + seed + ", after " + moves + " moves: " + shares());
     }
 
+    @Test
+    void chunksMoveToTheirClassAndToAnotherOneWithAge() {
+        useTwoClasses(DiskPolicy.newBuilder()
+                .setDiskClass(DiskClass.DISK_SSD)
+                .setLaterClass(DiskClass.DISK_HDD)
+                .setLaterAfterSeconds(100));
+        assertEquals(40, run(90));
+        assertEquals(List.of(60, 60, 0, 0), stored());
+        assertEquals(120, run(90));
+        assertEquals(List.of(0, 0, 60, 60), stored());
+        assertEquals(0, planner.overflowed());
+    }
+
+    @Test
+    void aFullClassOverflowsAndWithholdsNoRepair() {
+        disk(1).capacity = 45;
+        useTwoClasses(DiskPolicy.newBuilder().setDiskClass(DiskClass.DISK_SSD));
+        assertTrue(run(50) >= 20);
+        assertEquals(0, run(50));
+        assertEquals(20, planner.overflowed());
+
+        damaged = 1;
+        machine.run(LeaderCommands.replicas(1, List.of(), List.of(damaged), List.of()));
+        assertEquals(1, run(5));
+        damaged = 0;
+        disk(1).capacity = 250;
+        assertTrue(run(50) >= 20);
+        assertEquals(List.of(60, 60, 0, 0), stored());
+        assertEquals(0, planner.overflowed());
+    }
+
+    private void useTwoClasses(DiskPolicy.Builder policy) {
+        for (int node = 3; node <= NODES; node++) {
+            disk(node).diskClass = DiskClass.DISK_HDD;
+            disk(node).capacity = 10_000;
+        }
+        machine.run(ContentsCommand.newBuilder().setSetDiskPolicy(policy).build());
+        fillThreeNodes(60);
+    }
+
+    private List<Integer> stored() {
+        return disks.values().stream().map(disk -> disk.stored.size()).toList();
+    }
+
     private void fillThreeNodes(int count) {
         for (int i = 0; i < count; i++) {
             int first = i % 3 + 1;
@@ -214,6 +265,13 @@ class RebalanceTest {
             for (int node = 1; node <= NODES; node++) {
                 copies += beat(node, disk(node));
             }
+            try (ContentsView view = machine.view()) {
+                planner.scanClasses(
+                        view,
+                        Instant.ofEpochSecond(
+                                        view.chunk(new ChunkId(1)).orElseThrow().getCreatedSeconds())
+                                .plusNanos(nanos.get()));
+            }
             checkCopies();
         }
         return copies;
@@ -226,6 +284,7 @@ class RebalanceTest {
                 .setChunkBytes((long) LENGTH * disk.stored.size())
                 .setUsableFreeBytes((long) LENGTH * (disk.capacity - disk.stored.size()))
                 .setIdleWorkers(4)
+                .setDisk(DiskFacts.newBuilder().setDiskClass(disk.diskClass))
                 .addAllCopied(disk.copied)
                 .build();
         nodes.onHeartbeat(request);

@@ -35,6 +35,7 @@ class VoterPolicyTest {
 
     private final Map<String, Standing> nodes = new HashMap<>();
     private final List<Member> members = new ArrayList<>();
+    private final Set<String> hardDisks = new HashSet<>();
     private final Set<String> behind = new HashSet<>();
 
     @Test
@@ -273,6 +274,64 @@ class VoterPolicyTest {
         }
     }
 
+    @Test
+    void sevenOfManyHostsAreMembersAndOthersReplaceTheDeadOnes() {
+        voters("a1", "b1", "c1");
+        learners("d1", "e1", "f1", "g1", "h1", "i1", "j1");
+        settle();
+        assertEquals(7, members.size());
+        for (String lost : List.of("b1", "c1", "d1")) {
+            nodes.put(lost, DEAD);
+            settle();
+        }
+        assertEquals(5, voting().size());
+        assertEquals(
+                List.of("a1:1", "e1:1", "f1:1", "g1:1", "h1:1", "i1:1", "j1:1"),
+                members.stream().map(Member::raftAddress).sorted().toList());
+    }
+
+    @Test
+    void aVoteMovesFromAHardDiskToAnSsdButNotAtTheCostOfAHost() {
+        voters("a1", "b1", "c1");
+        hardDisks.add("c1");
+        learners("b2");
+        assertEquals(0, settle());
+        nodes.put("b2", DEAD);
+        live("d1");
+        settle();
+        assertEquals(Set.of("a1", "b1", "d1"), voting());
+    }
+
+    @Test
+    void retiringReplicasLeaveTheGroupWhateverItsSize() {
+        for (List<String> all :
+                List.of(List.of("a1", "a2"), List.of("a1", "a2", "b1"), List.of("a1", "a2", "b1", "b2", "c1", "c2"))) {
+            nodes.clear();
+            voters(all.toArray(String[]::new));
+            settle();
+            for (String second : all.stream().filter(node -> node.endsWith("2")).toList()) {
+                nodes.put(second, Standing.RETIRING);
+                settle();
+                assertTrue(
+                        members.stream()
+                                .noneMatch(member -> member.raftAddress().startsWith(second)),
+                        members::toString);
+                nodes.remove(second);
+            }
+            assertEquals(nodes.keySet(), voting());
+        }
+    }
+
+    @Test
+    void learnersThatAreCatchingUpDoNotDisplaceEachOther() {
+        voters("a1", "b1", "c1", "d1", "e1");
+        hardDisks.addAll(voting());
+        learners("f1", "g1");
+        behind.addAll(List.of("f1:1", "g1:1"));
+        live("h1");
+        assertEquals(0, settle());
+    }
+
     private int settle() {
         return settle("");
     }
@@ -285,7 +344,9 @@ class VoterPolicyTest {
             if (next.isEmpty()) {
                 return step;
             }
+            int before = members.size();
             apply(next.get());
+            assertTrue(members.size() <= 7 || members.size() <= before, () -> what + ": " + members);
             assertTrue(liveMajority(), () -> what + ": " + next + " leaves " + members + " of " + nodes);
         }
         throw new AssertionError(what + ": no end of changes, " + members + " of " + nodes);
@@ -311,7 +372,11 @@ class VoterPolicyTest {
     private List<Peer> peers() {
         return nodes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(node -> new Peer(node.getKey() + ":1", domain(node.getKey().substring(0, 1)), node.getValue()))
+                .map(node -> new Peer(
+                        node.getKey() + ":1",
+                        domain(node.getKey().substring(0, 1)),
+                        node.getValue(),
+                        hardDisks.contains(node.getKey())))
                 .toList();
     }
 

@@ -19,6 +19,7 @@ import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ContentsOperation;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.ListFilesReply;
@@ -280,7 +281,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
     }
 
     @Override
-    public AllocateReply allocate(int bytes) {
+    public AllocateReply allocate(int bytes, DiskPolicy disks) {
         return AllocateReply.newBuilder()
                 .setChunkSizeBytes(CHUNK_BYTES)
                 .addPlacements(Placement.newBuilder().setChunkId(nextChunk++))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class CopyTasksTest {
     private final MemoryChunkStore store = new MemoryChunkStore(InstantSource.system(), 1 << 20);
     private final Channels channels = new Channels();
-    private final NodeThreads threads = new NodeThreads("test");
+    private final DiskThreads threads = new DiskThreads("test");
     /** Of a clock that stands still: what waits once waits until the end. */
     private final BackgroundBandwidth bandwidth = new BackgroundBandwidth(1, () -> 0);
 

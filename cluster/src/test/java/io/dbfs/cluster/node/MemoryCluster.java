@@ -14,6 +14,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.GetRoutesRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
@@ -173,13 +174,18 @@ public final class MemoryCluster implements AutoCloseable {
                         List.of()),
                 WireServer.start(HostPort.parse(ANY_PORT).resolve(), List.of(), security),
                 settings,
-                identity,
-                store,
-                new FixedHostStatistics(new HostLoad(0, 1, 1, NODE_BYTES, NODE_BYTES, 0)),
+                Optional.of(new DiskParts(
+                        "node-" + number,
+                        DiskFacts.getDefaultInstance(),
+                        identity,
+                        store,
+                        new FixedHostStatistics(new HostLoad(0, 1, 1, NODE_BYTES, NODE_BYTES, 0)),
+                        BackgroundParts.of(BackgroundSettings.DEFAULTS, ScrubProgress.inMemory()),
+                        DiskProbe.of(settings))),
+                Optional.empty(),
                 group.map(ReplicatedGroup.class::cast),
                 number == 1 ? Optional.empty() : Optional.of(() -> Optional.of(leaderAddress())),
                 new SupernodeAddresses(supernodes),
-                BackgroundParts.of(BackgroundSettings.DEFAULTS, ScrubProgress.inMemory()),
                 new AuditedCalls(AuditLog.NONE),
                 HostedServices.NONE,
                 line -> {

@@ -8,6 +8,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -82,6 +83,15 @@ public final class DataDirectory implements AutoCloseable {
                             + " (expected: an empty directory, or one that does not exist yet)");
                 }
             }
+        }
+    }
+
+    /** Fails unless a directory has its lock file. A write to an empty mount point would go to the filesystem underneath. */
+    public static void requireMounted(Path path) throws IOException {
+        try {
+            path.getFileSystem().provider().checkAccess(path.resolve(LOCK_FILE));
+        } catch (NoSuchFileException e) {
+            throw new DataDirectoryException("the disk is not mounted: " + path.resolve(LOCK_FILE) + " does not exist");
         }
     }
 

@@ -137,6 +137,16 @@ public enum HealthCode {
             Duration.ofMinutes(1),
             "less than 10 % of a node's disk is free",
             "delete files and the snapshots that contain them, or add nodes or disks"),
+    DISK_CLASS_FULL(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(1),
+            "chunks are stored on another disk class than their policy names",
+            "add disks of that class, on as many hosts as there are replicas, or change the policy; the chunks then move automatically"),
+    DISK_FAILED(
+            Severity.SEVERITY_ERROR,
+            Duration.ZERO,
+            "a disk has been taken out of service",
+            "mount, repair or replace the disk; its chunks are re-replicated, and it returns to service when it works again"),
     DISK_SLOW(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),

@@ -3,6 +3,7 @@ package io.dbfs.names;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.SessionId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.Orphans;
@@ -33,6 +34,11 @@ record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) implements O
                 && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4) {
             ReplicaLimits.requireValid(request.getReplicas());
             inode.getStorageClassBuilder().setReplicas(request.getReplicas());
+        }
+        if (request.hasDisks()
+                && !inode.getStorageClass().hasDisks()
+                && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4) {
+            inode.setStorageClass(StorageClasses.of(inode.getStorageClass().getReplicas(), request.getDisks()));
         }
         AccessLists.inherit(transaction, parent, inode, request.getUmask());
         Orphans.begin(

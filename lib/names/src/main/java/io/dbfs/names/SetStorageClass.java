@@ -4,6 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.names.state.NamesLimits;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.proto.Inode;
@@ -22,14 +23,15 @@ record SetStorageClass(SetStorageClassRequest request) implements Operation {
                     "inodes: " + request.getInodesCount() + " (expected: at most " + NamesLimits.POLICY_DIRECTORIES_MAX
                             + ")");
         }
-        StorageClass storage = request.getStorageClass();
-        ReplicaLimits.requireValid(storage.getReplicas());
+        ReplicaLimits.requireValid(request.getStorageClass().getReplicas());
         for (long number : request.getInodesList()) {
             InodeId id = InodeId.of(number);
             if (transaction.find(id).filter(this::changes).isPresent()) {
-                Inode.Builder inode = transaction.edit(id).clearStorageClass();
+                Inode.Builder inode = transaction.edit(id);
+                StorageClass storage = changed(inode);
+                inode.clearStorageClass();
                 inode.setClassUnfinished(isUnfinished(inode));
-                if (storage.getReplicas() != 0) {
+                if (!StorageClasses.isDefault(storage)) {
                     inode.setStorageClass(storage);
                 }
             }
@@ -37,9 +39,13 @@ record SetStorageClass(SetStorageClassRequest request) implements Operation {
         return Result.NONE;
     }
 
+    private StorageClass changed(InodeOrBuilder inode) {
+        return StorageClasses.change(inode.getStorageClass(), request.getStorageClass(), request.getParts());
+    }
+
     private boolean changes(InodeOrBuilder inode) {
         return (inode.getType() == InodeType.DIRECTORY || inode.getType() == InodeType.REGULAR)
-                && (!inode.getStorageClass().equals(request.getStorageClass())
+                && (!inode.getStorageClass().equals(changed(inode))
                         || inode.getClassUnfinished() != isUnfinished(inode));
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.server.encryption;
 
+import io.dbfs.support.host.BlockDevice;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Finds the block devices below a path.
@@ -30,7 +30,7 @@ public record Disks(Path blocks) {
     }
 
     /** Resolves the symbolic links in the part of a path that exists. */
-    static Path resolved(Path path) {
+    public static Path resolved(Path path) {
         Path whole = path.toAbsolutePath().normalize();
         Path present = existing(whole);
         try {
@@ -46,9 +46,7 @@ public record Disks(Path blocks) {
 
     /** Returns the name of a path's device in {@link #blocks}. */
     static String number(Path path) throws IOException {
-        long device = device(path);
-        return (((device >>> 8) & 0xfff) | ((device >>> 32) & ~0xfffL)) + ":"
-                + ((device & 0xff) | ((device >>> 12) & 0xffffff00L));
+        return BlockDevice.number(existing(path));
     }
 
     /** The type of a filesystem, and its device or dataset. */
@@ -118,16 +116,7 @@ public record Disks(Path blocks) {
         return disks.isEmpty() ? Set.of(device.toRealPath()) : disks;
     }
 
-    /** Returns the disk of a partition, or the devices that a mapped device consists of. */
     private static List<Path> below(Path device) throws IOException {
-        if (Files.exists(device.resolve("partition"))) {
-            return List.of(device.toRealPath().resolve("..").normalize());
-        }
-        if (!Files.isDirectory(device.resolve("slaves"))) {
-            return List.of();
-        }
-        try (Stream<Path> devices = Files.list(device.resolve("slaves"))) {
-            return devices.toList();
-        }
+        return new BlockDevice(device.toRealPath()).below();
     }
 }

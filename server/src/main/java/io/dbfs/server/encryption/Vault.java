@@ -215,6 +215,7 @@ public final class Vault implements Closeable {
     void store(DirectoryKeys.Builder changed) throws IOException {
         DirectoryKeys next = changed.build();
         if (!next.equals(keys)) {
+            DataDirectory.requireMounted(data);
             DurableFiles.replaceForOwner(
                     data.resolve(KEYS), TextFormat.printer().printToString(next), "rw-------");
             keys = next;

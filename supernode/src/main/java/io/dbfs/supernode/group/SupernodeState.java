@@ -9,6 +9,7 @@ import io.dbfs.common.HealthCode;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.SessionId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.LogPositions;
@@ -24,6 +25,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AppliedOperation;
 import io.dbfs.proto.AssignSystemIdCommand;
 import io.dbfs.proto.ChangeSupernodesCommand;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ConfirmReleasedCommand;
 import io.dbfs.proto.CreateSnapshotReply;
@@ -346,6 +348,11 @@ public final class SupernodeState {
             if (level < FeatureLevel.RELEASE_0_3) {
                 throw new FsException(
                         Errno.EOPNOTSUPP, "replicas per directory require a finalized upgrade: dbfs upgrade finalize");
+            }
+            if (level < FeatureLevel.RELEASE_0_4
+                    && (request.getParts() != ClassParts.PART_REPLICAS
+                            || request.getStorageClass().hasDisks())) {
+                throw StorageClasses.unsupported();
             }
             return afterRecalls(() -> propose(
                             NamesCommand.newBuilder().setSetStorageClass(request), NameOutcome.getDefaultInstance()))

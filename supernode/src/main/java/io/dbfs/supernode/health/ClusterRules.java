@@ -48,13 +48,18 @@ final class ClusterRules {
                     subject,
                     figures.getChunksBelowCopies() + " of " + figures.getChunks() + " chunks"));
         }
+        if (figures.getChunksOverflowed() > 0) {
+            found.accept(new Finding(HealthCode.DISK_CLASS_FULL, subject, figures.getChunksOverflowed() + " chunks"));
+        }
         if (figures.getChunksMisplaced() > 0) {
             found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, figures.getChunksMisplaced() + " chunks"));
         }
     }
 
     private static void space(ClusterStatus cluster, String subject, Consumer<Finding> found) {
-        List<NodeStatus> nodes = healthy(cluster);
+        List<NodeStatus> nodes = healthy(cluster).stream()
+                .filter(node -> !node.getDisk().getMetadataOnly())
+                .toList();
         long taking =
                 nodes.stream().filter(node -> node.getUsableFreeBytes() > 0).count();
         int most = Math.max(cluster.getReplicas(), cluster.getFigures().getMostReplicas());

@@ -1,8 +1,10 @@
 package io.dbfs.supernode.health;
 
+import io.dbfs.common.DiskFaults;
 import io.dbfs.common.HealthCode;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.EnabledNode;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -24,10 +27,13 @@ final class NodeRules {
     private NodeRules() {}
 
     static void check(HealthInputs system, Consumer<Finding> found) {
-        system.status()
-                .getClustersList()
-                .forEach(cluster -> cluster.getNodesList()
-                        .forEach(node -> check(node, "node " + node.getName(), system.now(), found)));
+        for (ClusterStatus cluster : system.status().getClustersList()) {
+            Map<String, String> faults = DiskFaults.of(cluster);
+            faults.forEach((name, detail) -> found.accept(new Finding(HealthCode.DISK_FAILED, "node " + name, detail)));
+            cluster.getNodesList().stream()
+                    .filter(node -> !faults.containsKey(node.getName()))
+                    .forEach(node -> check(node, "node " + node.getName(), system.now(), found));
+        }
         notJoined(system, found);
     }
 

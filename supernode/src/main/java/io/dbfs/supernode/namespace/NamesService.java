@@ -317,6 +317,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                                     .setTotalBytes(capacity.totalBytes())
                                     .setFreeBytes(capacity.freeBytes())
                                     .addAllFreeBytesByReplicas(registry.freeBytesByReplicas())
+                                    .addAllClasses(registry.classes())
                                     .setInodes(names.namespace().getInodes())
                                     .setPartial(registry.isPartial(names.clusters().stream()
                                             .map(cluster -> new ClusterId(cluster.getId()))

@@ -4,7 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.ClassSpace;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.Route;
 import io.dbfs.support.host.FilesystemShares;
@@ -72,7 +74,10 @@ public final class ClusterRegistry {
 
     /** Records a node's report. */
     public synchronized void onReport(ClusterId cluster, NodeReport report) {
-        clusters.computeIfAbsent(cluster, unknown -> new ClusterNodes()).onReport(report, nanoTime.getAsLong());
+        ClusterNodes nodes = clusters.computeIfAbsent(cluster, unknown -> new ClusterNodes());
+        long now = nanoTime.getAsLong();
+        nodes.onReport(report, now);
+        report.getSiblingsList().forEach(sibling -> nodes.onReport(sibling, now));
         candidates = List.of();
     }
 
@@ -149,6 +154,28 @@ public final class ClusterRegistry {
                         .mapToLong(cluster -> cluster.freeBytes(shares, replicas))
                         .sum())
                 .toList();
+    }
+
+    /** Returns {@link #capacity} by disk class, or nothing if all disks have the same class. */
+    public synchronized List<ClassSpace> classes() {
+        ServedHomes homes = served.get();
+        FilesystemShares shares = shares();
+        Map<DiskClass, ClassSpace> sums = new TreeMap<>();
+        states().stream()
+                .filter(cluster -> homes.servedBy(cluster.id()).isPresent())
+                .flatMap(cluster -> cluster.classes(shares).stream())
+                .forEach(space -> sums.merge(space.getDiskClass(), space, ClusterRegistry::sum));
+        return sums.size() > 1 ? List.copyOf(sums.values()) : List.of();
+    }
+
+    private static ClassSpace sum(ClassSpace one, ClassSpace other) {
+        ClassSpace.Builder sum = one.toBuilder()
+                .setUsedBytes(one.getUsedBytes() + other.getUsedBytes())
+                .setFreeBytes(one.getFreeBytes() + other.getFreeBytes());
+        for (int at = 0; at < ReplicaLimits.MAX; at++) {
+            sum.setFreeBytesByReplicas(at, one.getFreeBytesByReplicas(at) + other.getFreeBytesByReplicas(at));
+        }
+        return sum.build();
     }
 
     @GuardedBy("this")

@@ -1,14 +1,20 @@
 package io.dbfs.supernode.registry;
 
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.DiskClasses;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.ClassSpace;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Route;
 import io.dbfs.support.host.FilesystemShares;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A cluster's state by its nodes' last reports. Nodes are sorted by id. */
 record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
@@ -47,7 +53,11 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                 .setClusterName(name)
                 .setLeader(leaderAddress())
                 .setTerm(term())
-                .addAllNodes(nodes.stream().map(NodeState::address).toList())
+                .addAllNodes(nodes.stream()
+                        .filter(node -> !node.report().getDisk().getChunksOnly()
+                                && !node.listed().getDisk().getChunksOnly())
+                        .map(NodeState::address)
+                        .toList())
                 .setReplicas(replicas())
                 .build();
     }
@@ -62,6 +72,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                 .setReplicas(replicas())
                 .setFreeBytes(capacity.freeBytes())
                 .setTotalBytes(capacity.totalBytes())
+                .addAllClasses(classes(shares))
                 .addAllNodes(nodes.stream().map(NodeState::status).toList());
         status.setFeatureLevel(featureLevel());
         informed().ifPresent(node -> status.setFigures(node.report().getFigures()));
@@ -98,6 +109,35 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                         .map(node -> shares.freeBytes(key(node), filesystem(node)))
                         .toList(),
                 copies);
+    }
+
+    /** Returns the space of each class of which the cluster has disks. */
+    List<ClassSpace> classes(FilesystemShares shares) {
+        int copies = Math.max(1, replicas());
+        List<ClassSpace> classes = new ArrayList<>();
+        for (DiskClass diskClass : DiskClasses.ALL) {
+            ClusterState part = new ClusterState(
+                    id,
+                    name,
+                    nodes.stream()
+                            .filter(node ->
+                                    node.counts() && node.report().getDisk().getDiskClass() == diskClass)
+                            .toList());
+            if (!part.nodes.isEmpty()) {
+                classes.add(ClassSpace.newBuilder()
+                        .setDiskClass(diskClass)
+                        .setUsedBytes(part.nodes.stream()
+                                        .mapToLong(node -> node.report().getChunkBytes())
+                                        .sum()
+                                / copies)
+                        .setFreeBytes(part.freeBytes(shares, copies))
+                        .addAllFreeBytesByReplicas(IntStream.rangeClosed(1, ReplicaLimits.MAX)
+                                .mapToObj(count -> part.freeBytes(shares, count))
+                                .toList())
+                        .build());
+            }
+        }
+        return classes;
     }
 
     /** Adds the free bytes of its nodes. */
@@ -164,7 +204,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     /** Whether every new chunk gets all of its replicas. */
     boolean complete() {
         return nodes.stream()
-                        .filter(node -> node.healthy() && node.report().getUsableFreeBytes() > 0)
+                        .filter(node -> node.takesChunks() && node.report().getUsableFreeBytes() > 0)
                         .count()
                 >= replicas();
     }
@@ -181,7 +221,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
 
     private long healthyFreeBytes() {
         return nodes.stream()
-                .filter(NodeState::healthy)
+                .filter(NodeState::takesChunks)
                 .mapToLong(node -> node.report().getUsableFreeBytes())
                 .sum();
     }

@@ -31,7 +31,11 @@ record NodeState(NodeReport report, long unreachableNanos, boolean reported, Nod
 
     /** Whether its stored and free bytes count. */
     boolean counts() {
-        return health() != Health.DEAD;
+        return health() != Health.DEAD && !report.getDisk().getMetadataOnly();
+    }
+
+    boolean takesChunks() {
+        return healthy() && counts();
     }
 
     /** Returns the higher of CPU and disk utilization, from 0 to 1. */
@@ -53,7 +57,10 @@ record NodeState(NodeReport report, long unreachableNanos, boolean reported, Nod
 
     /** Whether it serves files: releases with feature levels do. */
     boolean isGateway() {
-        return healthy() && report.getKnownLevel() > 0 && !report.getStopping();
+        return healthy()
+                && report.getKnownLevel() > 0
+                && !report.getStopping()
+                && !report.getDisk().getChunksOnly();
     }
 
     NodeAddress address() {
@@ -87,6 +94,8 @@ record NodeState(NodeReport report, long unreachableNanos, boolean reported, Nod
                 .setStorage(report.getStorage())
                 .addAllNeighbors(report.getNeighborsList())
                 .setActivity(report.getActivity())
+                .setDisk(reported ? report.getDisk() : listed.getDisk())
+                .addAllFaults(report.getFaultsList())
                 .build();
     }
 }

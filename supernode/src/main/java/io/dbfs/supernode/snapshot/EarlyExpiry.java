@@ -44,11 +44,15 @@ final class EarlyExpiry {
     static Shortage shortage(ClusterStatus cluster) {
         int replicas = Math.max(1, cluster.getReplicas());
         List<NodeStatus> healthy = cluster.getNodesList().stream()
-                .filter(node -> node.getHealth() == Health.HEALTHY)
+                .filter(node ->
+                        node.getHealth() == Health.HEALTHY && !node.getDisk().getMetadataOnly())
                 .toList();
         long free = cluster.getFreeBytes();
         long total = cluster.getTotalBytes();
-        if (healthy.size() < cluster.getNodesCount()) {
+        if (healthy.size()
+                < cluster.getNodesList().stream()
+                        .filter(node -> !node.getDisk().getMetadataOnly())
+                        .count()) {
             // A cluster that lacks nodes may report no space for new data although its disks are empty.
             free = healthy.stream().mapToLong(NodeStatus::getUsableFreeBytes).sum() / replicas;
             total = free + healthy.stream().mapToLong(NodeStatus::getChunkBytes).sum() / replicas;

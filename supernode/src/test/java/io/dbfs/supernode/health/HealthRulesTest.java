@@ -201,6 +201,12 @@ class HealthRulesTest {
                         .setReplica(ReplicaStatus.newBuilder()
                                 .setState(ReplicaState.REPLICA_REFILLING)
                                 .setDetail("was damaged")));
+        faults.put(
+                HealthCode.DISK_FAILED,
+                system -> system.node().addFaultsBuilder().setNode("a-disk2").setCause("Input/output error"));
+        faults.put(
+                HealthCode.DISK_CLASS_FULL,
+                system -> system.cluster().getFiguresBuilder().setChunksOverflowed(1));
         faults.put(HealthCode.DISK_FULL, system -> system.node().setUsableFreeBytes(0));
         faults.put(HealthCode.DISK_NEARLY_FULL, system -> system.node().setUsableFreeBytes(19 * GIB));
         faults.put(

@@ -8,6 +8,7 @@ import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.LatencyHistogram;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,9 +67,20 @@ final class ChunkSyncer implements AutoCloseable {
         Path folder = files.folder(id);
         if (!Files.isDirectory(folder) || newFolders.contains(folder)) {
             newFolders.add(folder);
-            Files.createDirectories(folder);
+            createFolder(folder);
             DurableFiles.sync(files.root());
             newFolders.remove(folder);
+        }
+    }
+
+    /** Never creates the store's own directory, which is missing if its disk has been unmounted. */
+    private static void createFolder(Path folder) throws IOException {
+        try {
+            Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(folder)) {
+                throw e;
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The chunk records changed by one command. {@link #flush} writes them at the command's end, with everything that follows from
@@ -77,7 +78,9 @@ public final class ChunkLedger {
         ChunkRecord.Builder record =
                 ChunkRecord.newBuilder().setLength(chunk.getLength()).setInode(inode.value());
         if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
-            record.setChecksum(chunk.getChecksum());
+            record.setChecksum(chunk.getChecksum())
+                    .setCreatedSeconds(
+                            TimeUnit.NANOSECONDS.toSeconds(state.changes().at().timeNanos()));
         }
         chunk.getReplicasList().stream()
                 .distinct()

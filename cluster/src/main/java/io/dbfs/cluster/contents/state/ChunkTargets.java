@@ -1,6 +1,7 @@
 package io.dbfs.cluster.contents.state;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ClassBytes;
 import io.dbfs.proto.ContentsRecord;
@@ -18,7 +19,7 @@ final class ChunkTargets {
 
     /** Adds to the bytes of a chunk that extents of a class refer to; {@code bytes} may be negative. */
     static void addBytes(ChunkRecord.Builder record, StorageClass storage, long bytes) {
-        if (storage.getReplicas() == 0) {
+        if (StorageClasses.isDefault(storage)) {
             return;
         }
         List<ClassBytes> parts = new ArrayList<>();

@@ -3,11 +3,12 @@ package io.dbfs.cluster.contents.state;
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.history.HistorySweep;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
@@ -70,9 +71,11 @@ public final class ContentsState {
     /** Sets {@link #writerClass}; EINVAL if it is out of range. Below feature level 2 it is ignored, as earlier releases do. */
     public void setWriterClass(StorageClass storage) {
         if (knowsClasses()) {
-            ReplicaLimits.requireValid(storage.getReplicas());
-            writerClass =
-                    StorageClass.newBuilder().setReplicas(storage.getReplicas()).build();
+            writerClass = StorageClasses.of(
+                    storage.getReplicas(),
+                    changes.at().level() >= FeatureLevel.RELEASE_0_4
+                            ? storage.getDisks()
+                            : DiskPolicy.getDefaultInstance());
         }
     }
 

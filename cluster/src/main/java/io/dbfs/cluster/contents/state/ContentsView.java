@@ -380,4 +380,9 @@ public final class ContentsView implements AutoCloseable {
     public void close() {
         live.close();
     }
+
+    /** Visits the records of the chunks with IDs above {@code after}, until {@code visitor} returns false. */
+    public void chunkRecords(long after, BiPredicate<ChunkId, ChunkRecord> visitor) {
+        ContentsTables.CHUNKS.scan(view, new ChunkId(after + 1), 0, visitor::test);
+    }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.state.ContentsTables.ExtentKey;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.machine.StateReader;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.Extent;
@@ -248,7 +249,7 @@ public final class ExtentMap {
         if (storage.equals(piece.getStorageClass())) {
             return piece;
         }
-        return storage.getReplicas() == 0
+        return StorageClasses.isDefault(storage)
                 ? piece.toBuilder().clearStorageClass().build()
                 : piece.toBuilder().setStorageClass(storage).build();
     }

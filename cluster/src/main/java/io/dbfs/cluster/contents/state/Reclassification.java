@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ChunkReview;
 import io.dbfs.proto.ContentsRecord;
@@ -64,13 +65,14 @@ public final class Reclassification {
                     Errno.EINVAL, "inodes: " + command.getInodesCount() + " (expected: at most " + VISITED_MAX + ")");
         }
         for (long inode : command.getInodesList()) {
-            state.file(InodeId.of(inode))
-                    .filter(file -> !file.getAttributes().getStorageClass().equals(command.getStorageClass()))
-                    .map(FileRecord::toBuilder)
-                    .ifPresent(file -> {
-                        setClass(state, file, command.getStorageClass());
-                        state.putFile(file.build());
-                    });
+            state.file(InodeId.of(inode)).map(FileRecord::toBuilder).ifPresent(file -> {
+                StorageClass before = file.getAttributes().getStorageClass();
+                StorageClass after = StorageClasses.change(before, command.getStorageClass(), command.getParts());
+                if (!after.equals(before)) {
+                    setClass(state, file, after);
+                    state.putFile(file.build());
+                }
+            });
         }
     }
 

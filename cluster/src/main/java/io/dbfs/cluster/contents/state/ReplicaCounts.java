@@ -27,7 +27,7 @@ public final class ReplicaCounts {
         int wanted = 0;
         for (ClassBytes part : chunk.getClassBytesList()) {
             unclassified -= part.getBytes();
-            wanted = Math.max(wanted, part.getStorageClass().getReplicas());
+            wanted = Math.max(wanted, of(cluster, part.getStorageClass()));
         }
         return unclassified > 0 || wanted == 0 ? Math.max(wanted, cluster.getReplicas()) : wanted;
     }

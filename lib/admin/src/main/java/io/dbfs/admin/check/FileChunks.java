@@ -7,12 +7,14 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.StorageClass;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ public record FileChunks(
         ClusterStatus cluster,
         Optional<ClusterStatus> mirror,
         int replicas,
+        DiskPolicy disks,
         long inlineBytes,
         List<ChunkInfo> chunks) {
     /**
@@ -98,7 +101,8 @@ public record FileChunks(
         // Programs can set any modification time, but the write happened between the creation and the last change.
         long written = Math.max(inode.getBirthNanos(), Math.min(file.getMtimeNanos(), file.getCtimeNanos()));
         // A file without contents gets the class of its inode with its first write.
-        int replicas = (file.getExists() ? file.getStorageClass() : inode.getStorageClass()).getReplicas();
+        StorageClass storage = file.getExists() ? file.getStorageClass() : inode.getStorageClass();
+        int replicas = storage.getReplicas();
         return new FileChunks(
                 inode.getId(),
                 file.getVersion(),
@@ -106,6 +110,7 @@ public record FileChunks(
                 cluster,
                 mirror,
                 replicas == 0 ? cluster.getReplicas() : replicas,
+                storage.hasDisks() ? storage.getDisks() : cluster.getFigures().getDisks(),
                 inlineBytes,
                 List.copyOf(chunks.values()));
     }

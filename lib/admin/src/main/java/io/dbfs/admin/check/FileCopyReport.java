@@ -1,8 +1,10 @@
 package io.dbfs.admin.check;
 
+import io.dbfs.admin.tree.DiskPolicyView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path from the root of the system
  * @param version counts changes of the contents
+ * @param disks the disk policy of the file or its cluster, if there is one
+ * @param diskClasses the class of each node that stores chunks, by the node's name
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
  * @param nodes the host of each node of the cluster, by the node's name
@@ -25,6 +29,8 @@ public record FileCopyReport(
         long version,
         String cluster,
         int replicas,
+        @Nullable DiskPolicyView disks,
+        Map<String, String> diskClasses,
         long inlineBytes,
         List<String> voters,
         Map<String, String> nodes,
@@ -41,14 +47,30 @@ public record FileCopyReport(
 
     FileCopyReport with(MirroredCopy copy) {
         return new FileCopyReport(
-                path, inode, version, cluster, replicas, inlineBytes, voters, nodes, zones, groups, copy);
+                path,
+                inode,
+                version,
+                cluster,
+                replicas,
+                disks,
+                diskClasses,
+                inlineBytes,
+                voters,
+                nodes,
+                zones,
+                groups,
+                copy);
     }
 
     /** A node with its host, and the zone if that has a name. */
     public String located(String node) {
         String host = nodes.getOrDefault(node, "unknown");
         String zone = zones.get(host);
-        return node + " (host " + host + (zone == null ? "" : ", zone " + zone) + ")";
+        return node + " (host " + host + (zone == null ? "" : ", zone " + zone)
+                + (Set.copyOf(diskClasses.values()).size() > 1
+                        ? ", " + diskClasses.getOrDefault(node, "unknown class")
+                        : "")
+                + ")";
     }
 
     /** Returns how many arbitrary hosts may fail at once, or -1 if part of the file is already unreadable. */

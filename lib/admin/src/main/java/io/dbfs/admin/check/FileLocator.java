@@ -1,8 +1,10 @@
 package io.dbfs.admin.check;
 
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.DiskPolicyView;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
@@ -10,6 +12,7 @@ import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
+import io.dbfs.proto.NodeRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Asks the supernode, a file's cluster and its nodes where the file is. */
 record FileLocator(SystemAccess system) {
@@ -43,6 +47,13 @@ record FileLocator(SystemAccess system) {
                 file.version(),
                 file.cluster().getName(),
                 file.replicas(),
+                DiskPolicyView.of(file.disks()),
+                nodes.values().stream()
+                        .map(node -> node.node().getRecord())
+                        .filter(node -> node.hasDisk() && !node.getDisk().getMetadataOnly())
+                        .collect(Collectors.toMap(
+                                NodeRecord::getName,
+                                node -> DiskClasses.text(node.getDisk().getDiskClass()))),
                 file.inlineBytes(),
                 nodes.values().stream()
                         .map(NodeScrub::node)

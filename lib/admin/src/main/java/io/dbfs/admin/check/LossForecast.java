@@ -121,7 +121,8 @@ record LossForecast(SystemAccess system, Progress progress) {
             boolean supernodeKeepsQuorum) {
         List<ClusterNode> others = left.stream()
                 .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
-                .filter(node -> node.listed().getHealth() != Health.DEAD)
+                .filter(node -> node.listed().getHealth() != Health.DEAD
+                        && !node.listed().getRecord().getDisk().getMetadataOnly())
                 .toList();
         Set<Long> inodes = new LinkedHashSet<>();
         long lastCopies = 0;

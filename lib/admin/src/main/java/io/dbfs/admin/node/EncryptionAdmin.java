@@ -21,6 +21,7 @@ import io.dbfs.proto.RotateKeysRequest;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -105,8 +106,12 @@ public record EncryptionAdmin(SystemAccess access) {
         NodeAdmin nodes = new NodeAdmin(access);
         Optional<ClusterNode> node =
                 nodes.list().stream().filter(one -> one.member().equals(name)).findFirst();
+        // The further disks of a process stop with its first node.
+        List<ClusterNode> stopping = node.map(
+                        one -> one.listed().getRecord().getDisk().getChunksOnly() ? List.of(one) : nodes.ofProcess(one))
+                .orElse(List.of());
         ConversionWindow window =
-                new ConversionWindow(remaining -> node.ifPresent(one -> nodes.maintain(one, remaining)));
+                new ConversionWindow(remaining -> stopping.forEach(one -> nodes.maintain(one, remaining)));
         if (member.encryption().equals("none")) {
             window.open();
             call(
@@ -153,7 +158,11 @@ public record EncryptionAdmin(SystemAccess access) {
                 && status.getClustersList().stream()
                         .allMatch(cluster -> !cluster.getLeader().isEmpty()
                                 && (cluster.getFigures().getChunksBelowCopies() == 0
-                                        || cluster.getNodesCount() < cluster.getReplicas())
+                                        || cluster.getNodesList().stream()
+                                                        .filter(node ->
+                                                                !node.getDisk().getMetadataOnly())
+                                                        .count()
+                                                < cluster.getReplicas())
                                 && cluster.getNodesList().stream()
                                         .allMatch(node -> node.getHealth() == Health.HEALTHY
                                                 && !node.getStopped()

@@ -16,6 +16,7 @@ import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.MaintainRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.RetireReplicaRequest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,6 +88,25 @@ public record NodeAdmin(SystemAccess access) {
                 node.cluster(),
                 MembersGrpc.getDrainMethod(),
                 DrainRequest.newBuilder().setNodeId(node.id()).build());
+    }
+
+    /** Returns all nodes that run in the same process as this one, including itself. */
+    public List<ClusterNode> ofProcess(ClusterNode node) {
+        return in(node.cluster()).stream()
+                .filter(other -> other.getRecord()
+                        .getAddress()
+                        .equals(node.listed().getRecord().getAddress()))
+                .map(other -> new ClusterNode(node.cluster(), other))
+                .toList();
+    }
+
+    /** Starts to remove a node's replica of the metadata, and returns whether it has left the Raft group. */
+    public boolean retireReplica(ClusterNode node) {
+        return access.cluster(
+                        node.cluster(),
+                        MembersGrpc.getRetireReplicaMethod(),
+                        RetireReplicaRequest.newBuilder().setNodeId(node.id()).build())
+                .getDone();
     }
 
     /** Cancels the drain or removal of a node. */

@@ -2,7 +2,9 @@ package io.dbfs.admin.node;
 
 import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.Replicas;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
 import io.dbfs.proto.SupernodeStatus;
@@ -35,6 +37,11 @@ public final class NodeJson {
         object.addProperty("role", NodeText.role(node));
         object.addProperty("free_bytes", node.getUsableFreeBytes());
         object.addProperty("stored_bytes", node.getChunkBytes());
+        DiskFacts disk = node.getRecord().getDisk();
+        object.addProperty("disk_class", DiskClasses.text(disk.getDiskClass()));
+        object.addProperty("metadata_only", disk.getMetadataOnly());
+        object.addProperty("path", disk.getPath());
+        object.addProperty("device", disk.getDevice());
         cluster.getNodesList().stream()
                 .filter(known -> known.getNodeId() == node.getRecord().getNodeId() && known.hasLoad())
                 .findFirst()

@@ -1,14 +1,23 @@
 package io.dbfs.admin.node;
 
 import io.dbfs.admin.status.Verdict;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Formats the state of a node as text. */
 public final class NodeText {
+    /** The role of a node that has no replica of the metadata. */
+    public static final String NO_ROLE = "storage";
+
     private static final long MILLIS_PER_MINUTE = 60_000;
 
     private NodeText() {}
@@ -62,7 +71,26 @@ public final class NodeText {
         if (node.getLeads()) {
             return "leader";
         }
+        if (node.getOutsideGroup()) {
+            return NO_ROLE;
+        }
         return node.getVotes() ? "voter" : "learner";
+    }
+
+    /** Returns the class of a disk, and whether it is reserved for metadata. */
+    public static String disk(DiskFacts disk) {
+        String name = DiskClasses.text(disk.getDiskClass());
+        return (name.isEmpty() ? "-" : name) + (disk.getMetadataOnly() ? " (metadata)" : "");
+    }
+
+    /** Groups nodes by host, and otherwise keeps their order. */
+    public static <T> List<T> byHost(List<T> nodes, Function<T, String> host) {
+        return nodes.stream()
+                .collect(Collectors.groupingBy(host, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns whether the node accepts no data and the cluster no longer depends on it. */

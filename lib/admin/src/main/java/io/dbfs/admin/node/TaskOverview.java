@@ -101,6 +101,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             case TASK_REBALANCE -> "rebalance";
             case TASK_COMPACTION -> "compaction";
             case TASK_MIRROR -> "mirror";
+            case TASK_MIGRATE -> "migrate";
             case TASK_SCRUB -> "scrub";
             case TASK_REPLICATE -> "replicate";
             case TASK_RECLASSIFY -> "reclassify";

@@ -38,7 +38,8 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
 
     private static Resilience of(int voters, ClusterStatus cluster) {
         List<String> hosts = cluster.getNodesList().stream()
-                .filter(node -> node.getHealth() == Health.HEALTHY)
+                .filter(node ->
+                        node.getHealth() == Health.HEALTHY && !node.getDisk().getMetadataOnly())
                 .map(node -> HostPort.parse(node.getAddress()).host())
                 .toList();
         int fewest = cluster.getFigures().getFewestReplicas();

@@ -35,7 +35,8 @@ final class SlowServers {
                 .forEach(supernode -> names.put(supernode.getAddress(), "supernode " + supernode.getAddress()));
         status.getClustersList().stream()
                 .flatMap(cluster -> cluster.getNodesList().stream())
-                .filter(node -> node.getHealth() != Health.DEAD)
+                .filter(node ->
+                        node.getHealth() != Health.DEAD && !node.getDisk().getChunksOnly())
                 .forEach(node -> names.put(node.getAddress(), "node " + node.getName()));
     }
 

@@ -6,7 +6,9 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
+import io.dbfs.admin.tree.DiskPolicyView;
 import io.dbfs.admin.tree.SnapshotViews;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.common.Refusals;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
@@ -139,6 +141,13 @@ public final class StatusJson {
                 cluster.hasTotalBytes() ? cluster.getTotalBytes() : null,
                 cluster.getFreeBytes(),
                 mirror(cluster.getPair()),
+                DiskPolicyView.of(cluster.getFigures().getDisks()),
+                cluster.getClassesList().stream()
+                        .map(space -> new ClassView(
+                                DiskClasses.text(space.getDiskClass()),
+                                space.getUsedBytes() + space.getFreeBytes(),
+                                space.getFreeBytes()))
+                        .toList(),
                 cluster.getNodesList().stream().map(StatusJson::node).toList());
     }
 
@@ -184,6 +193,9 @@ public final class StatusJson {
                 node.getNodeId(),
                 node.getName(),
                 node.getAddress(),
+                node.getHost(),
+                DiskClasses.text(node.getDisk().getDiskClass()),
+                node.getDisk().getMetadataOnly(),
                 node.getHealth() == Health.HEALTH_UNSPECIFIED
                         ? UNKNOWN
                         : node.getHealth().name().toLowerCase(Locale.ROOT),
@@ -246,7 +258,11 @@ public final class StatusJson {
             @Nullable Long totalBytes,
             long freeBytes,
             @Nullable MirrorView mirror,
+            @Nullable DiskPolicyView disks,
+            List<ClassView> classes,
             List<NodeView> nodes) {}
+
+    private record ClassView(String diskClass, long totalBytes, long freeBytes) {}
 
     /** The lag is null in clusters that copy nothing. */
     private record MirrorView(
@@ -265,6 +281,9 @@ public final class StatusJson {
             int id,
             String name,
             String address,
+            String host,
+            String diskClass,
+            boolean metadataOnly,
             String health,
             long silentMillis,
             boolean stopped,

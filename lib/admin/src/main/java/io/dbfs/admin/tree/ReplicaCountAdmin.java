@@ -4,8 +4,11 @@ import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Progress;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.common.StorageClasses;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DirectoryEntry;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Inode;
@@ -26,10 +29,34 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Changes the number of replicas of clusters and directories. Wherever a directory's number is meant, 0 is the cluster's default. */
+/** Changes the number of replicas and the disk policy of clusters and directories. Wherever a directory's number is meant, 0 is the cluster's default. */
 public record ReplicaCountAdmin(SystemAccess access) {
+    private static final int DISK_CLASSES_LEVEL = 3;
+
     /** The numbers of directories and files that a change has reached. */
     public record Changed(long directories, long files) {}
+
+    /** Some parts of a storage class. The others stay as each file has them. */
+    public record Change(StorageClass storage, ClassParts parts) {}
+
+    /** Returns false before the upgrade is finalized, when a server would take a change of the disks for one of the replicas. */
+    public boolean hasDiskClasses() {
+        return access.statusFromLeader().getFeatureLevel() >= DISK_CLASSES_LEVEL
+                && access.allClusters().stream()
+                        .flatMap(cluster -> cluster.getNodesList().stream())
+                        .allMatch(node -> node.getVersion().isEmpty() || node.getKnownLevel() >= DISK_CLASSES_LEVEL);
+    }
+
+    public void requireDiskClasses() {
+        if (!hasDiskClasses()) {
+            throw StorageClasses.unsupported();
+        }
+    }
+
+    /** Sets the default disk policy of a cluster. */
+    public void setDisks(ClusterStatus cluster, DiskPolicy disks) {
+        access.cluster(cluster, MembersGrpc.getSetDiskPolicyMethod(), disks);
+    }
 
     /** Returns a cluster by its name, or fails with the names that exist. */
     public ClusterStatus cluster(String name) {
@@ -48,7 +75,9 @@ public record ReplicaCountAdmin(SystemAccess access) {
     public void requireHosts(int replicas) {
         for (ClusterStatus cluster : access.allClusters()) {
             long hosts = cluster.getNodesList().stream()
-                    .filter(node -> node.getHealth() != Health.DEAD && !node.getDrains())
+                    .filter(node -> node.getHealth() != Health.DEAD
+                            && !node.getDrains()
+                            && !node.getDisk().getMetadataOnly())
                     .map(NodeStatus::getHost)
                     .distinct()
                     .count();
@@ -104,22 +133,22 @@ public record ReplicaCountAdmin(SystemAccess access) {
         return replicas == 0 ? usual : replicas;
     }
 
-    /** Sets the number for new files and subdirectories of a directory. */
-    public void set(Inode directory, int replicas) {
-        setInodes(List.of(directory.getId()), replicas, directory.getClassUnfinished());
+    /** Sets the class for new files and subdirectories of a directory. */
+    public void set(Inode directory, Change change) {
+        setInodes(List.of(directory.getId()), change, directory.getClassUnfinished());
     }
 
     /**
-     * Sets the number of a directory and of all directories and files below it. The directory is marked as unfinished meanwhile, and
+     * Sets the class of a directory and of all directories and files below it. The directory is marked as unfinished meanwhile, and
      * repeating the call completes an interrupted change. A directory is set before it is read, so new entries are not missed.
      */
-    public Changed setBelow(long top, int replicas, Progress progress) {
+    public Changed setBelow(long top, Change change, Progress progress) {
         List<ClusterStatus> clusters = access.allClusters();
         List<Inode> files = new ArrayList<>();
         long[] fileCount = new long[1];
         try (Progress.Step step = progress.start("files", 0)) {
             Runnable flush = () -> {
-                setFiles(clusters, files, replicas);
+                setFiles(clusters, files, change);
                 fileCount[0] += files.size();
                 step.add(files.size());
                 files.clear();
@@ -135,9 +164,9 @@ public record ReplicaCountAdmin(SystemAccess access) {
                         inodes(page, InodeType.REGULAR).forEach(files::add);
                         return page;
                     },
-                    batch -> setInodes(batch, replicas, batch.contains(top)));
+                    batch -> setInodes(batch, change, batch.contains(top)));
             flush.run();
-            setInodes(List.of(top), replicas, /* unfinished= */ false);
+            setInodes(List.of(top), change, /* unfinished= */ false);
             return new Changed(directories, fileCount[0]);
         }
     }
@@ -152,28 +181,29 @@ public record ReplicaCountAdmin(SystemAccess access) {
                 .map(DirectoryEntry::getInode);
     }
 
-    /** Sets the number of up to 1,000 regular files. */
-    public void setFiles(List<Long> files, int replicas) {
+    /** Sets the class of up to 1,000 regular files. */
+    public void setFiles(List<Long> files, Change change) {
         GetInodesRequest request =
                 GetInodesRequest.newBuilder().addAllIds(files).build();
         setFiles(
                 access.allClusters(),
                 access.supernode(NamesGrpc.getGetInodesMethod(), request).getInodesList(),
-                replicas);
+                change);
     }
 
-    private void setFiles(List<ClusterStatus> clusters, List<Inode> files, int replicas) {
+    private void setFiles(List<ClusterStatus> clusters, List<Inode> files, Change change) {
         if (files.isEmpty()) {
             return;
         }
-        setInodes(files.stream().map(Inode::getId).toList(), replicas, /* unfinished= */ false);
+        setInodes(files.stream().map(Inode::getId).toList(), change, /* unfinished= */ false);
         files.stream()
                 .collect(Collectors.groupingBy(
                         Inode::getHomeCluster, Collectors.mapping(Inode::getId, Collectors.toList())))
                 .forEach((home, inodes) -> {
                     SetFileClassesRequest request = SetFileClassesRequest.newBuilder()
                             .addAllInodes(inodes)
-                            .setStorageClass(storageClass(replicas))
+                            .setStorageClass(change.storage())
+                            .setParts(change.parts())
                             .build();
                     access.contents(home, MembersGrpc.getSetFileClassesMethod(), request);
                     standby(clusters, home)
@@ -193,17 +223,14 @@ public record ReplicaCountAdmin(SystemAccess access) {
                 .findFirst();
     }
 
-    private void setInodes(List<Long> inodes, int replicas, boolean unfinished) {
+    private void setInodes(List<Long> inodes, Change change, boolean unfinished) {
         access.supernode(
                 NamesGrpc.getSetStorageClassMethod(),
                 SetStorageClassRequest.newBuilder()
                         .addAllInodes(inodes)
-                        .setStorageClass(storageClass(replicas))
+                        .setStorageClass(change.storage())
+                        .setParts(change.parts())
                         .setUnfinished(unfinished)
                         .build());
-    }
-
-    private static StorageClass storageClass(int replicas) {
-        return StorageClass.newBuilder().setReplicas(replicas).build();
     }
 }

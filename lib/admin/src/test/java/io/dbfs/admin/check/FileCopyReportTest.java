@@ -20,6 +20,8 @@ class FileCopyReportTest {
                 1,
                 "c",
                 2,
+                null,
+                Map.of(),
                 0,
                 List.of(voters.split("")),
                 Map.of("n1", "a", "n5", "e"),

@@ -240,4 +240,10 @@ public final class SettingType<T> {
                 false,
                 text -> Optional.of(text).filter(value -> value.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,63}")));
     }
+
+    /** A list whose items may contain commas. The parser receives all items, joined by commas. */
+    public static <T> SettingType<List<T>> customList(
+            String expected, Function<String, Optional<List<T>>> parser, Function<List<T>, String> formatter) {
+        return new SettingType<>(expected, true, parser, formatter);
+    }
 }

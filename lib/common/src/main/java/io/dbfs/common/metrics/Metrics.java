@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 
@@ -51,12 +52,14 @@ public final class Metrics {
 
     private final Map<String, Family> families;
     private final List<String> labels;
+    private final BooleanSupplier isExported;
 
     public Metrics() {
-        this(new ConcurrentSkipListMap<>(), List.of());
+        this(new ConcurrentSkipListMap<>(), List.of(), () -> true);
     }
 
-    private Metrics(Map<String, Family> families, List<String> labels) {
+    private Metrics(Map<String, Family> families, List<String> labels, BooleanSupplier isExported) {
+        this.isExported = isExported;
         this.families = families;
         this.labels = labels;
     }
@@ -69,7 +72,19 @@ public final class Metrics {
         List<String> more = new ArrayList<>(labels);
         more.add(label);
         more.add(value);
-        return new Metrics(families, List.copyOf(more));
+        return new Metrics(families, List.copyOf(more), isExported);
+    }
+
+    /** Returns a view whose metrics have values only while a condition holds. */
+    public Metrics onlyWhile(BooleanSupplier condition) {
+        return new Metrics(families, labels, condition);
+    }
+
+    /** Removes the metrics that were registered with exactly the labels of this view. */
+    public void unregister() {
+        families.values()
+                .forEach(family ->
+                        family.sources().removeIf(source -> source.labels().equals(labels)));
     }
 
     /** Registers a value that rises and falls. */
@@ -120,7 +135,11 @@ public final class Metrics {
         if (family.type() != type) {
             throw new IllegalArgumentException("metric: " + name + " is a " + family.type() + " already");
         }
-        family.sources().add(new Source(labels, reader));
+        family.sources().add(new Source(labels, values -> {
+            if (isExported.getAsBoolean()) {
+                reader.read(values);
+            }
+        }));
     }
 
     /** Returns the metrics, sorted by name. */

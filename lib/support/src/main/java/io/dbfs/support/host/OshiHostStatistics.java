@@ -1,17 +1,17 @@
 package io.dbfs.support.host;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import oshi.SystemInfo;
 import oshi.hardware.CentralProcessor;
 import oshi.hardware.GlobalMemory;
-import oshi.hardware.HWDiskStore;
-import oshi.hardware.HWPartition;
 import oshi.hardware.HardwareAbstractionLayer;
 
 /**
@@ -21,57 +21,66 @@ import oshi.hardware.HardwareAbstractionLayer;
 public final class OshiHostStatistics implements HostStatistics {
     private static final Logger LOG = LoggerFactory.getLogger(OshiHostStatistics.class);
 
-    private final CentralProcessor processor;
-    private final GlobalMemory memory;
-    private final Path dataDirectory;
-    private final @Nullable HWDiskStore disk;
+    /** The disks of a process sample once per second each, and share the figures of the host. */
+    private static final long HOST_VALID_MILLIS = 800;
 
-    private long[] ticks;
-    private long diskTransferMillis;
-    private long diskStampMillis;
+    private final Supplier<HostLoad> host;
+    private final Path dataDirectory;
+    private final Optional<BlockDevice> device;
+    private final LongSupplier nanoTime = System::nanoTime;
+    private long busyMillis;
+    private long sampledNanos;
     private boolean spaceFailed;
 
-    /**
-     * Samples this host and the disk that holds {@code dataDirectory}.
-     *
-     * @throws IOException if the directory cannot be read
-     */
+    /** Samples this host and the disk that holds a directory, which must be readable. */
     public OshiHostStatistics(Path dataDirectory) throws IOException {
-        HardwareAbstractionLayer hardware = new SystemInfo().getHardware();
-        processor = hardware.getProcessor();
-        memory = hardware.getMemory();
+        this(
+                Suppliers.memoizeWithExpiration(new Host()::sample, HOST_VALID_MILLIS, TimeUnit.MILLISECONDS),
+                dataDirectory);
+    }
+
+    private OshiHostStatistics(Supplier<HostLoad> host, Path dataDirectory) throws IOException {
+        this.host = host;
         this.dataDirectory = dataDirectory;
         DiskSpace.of(dataDirectory);
-        disk = DataDisk.find(hardware.getDiskStores(), dataDirectory);
-        ticks = processor.getSystemCpuLoadTicks();
-        if (disk != null) {
-            diskTransferMillis = disk.getTransferTime();
-            diskStampMillis = disk.getTimeStamp();
-        }
+        device = BlockDevice.of(dataDirectory);
+        busyMillis = readBusyMillis();
+        sampledNanos = nanoTime.getAsLong();
+    }
+
+    /** Returns statistics for another disk of this host. Neither instance accesses the disk of the other. */
+    public HostStatistics forDisk(Path directory) throws IOException {
+        return new OshiHostStatistics(host, directory);
     }
 
     @Override
     public synchronized HostLoad sample() {
         DiskSpace space = space();
+        HostLoad shared = host.get();
         return new HostLoad(
-                cpu(), memory.getTotal(), memory.getAvailable(), space.totalBytes(), space.usableBytes(), diskBusy());
-    }
-
-    private double cpu() {
-        double load = processor.getSystemCpuLoadBetweenTicks(ticks);
-        ticks = processor.getSystemCpuLoadTicks();
-        return share(load);
+                shared.cpu(),
+                shared.memoryTotalBytes(),
+                shared.memoryAvailableBytes(),
+                space.totalBytes(),
+                space.usableBytes(),
+                diskBusy());
     }
 
     private double diskBusy() {
-        if (disk == null || !disk.updateAttributes()) {
-            return 0;
+        long busyBefore = busyMillis;
+        long sampledBefore = sampledNanos;
+        busyMillis = readBusyMillis();
+        sampledNanos = nanoTime.getAsLong();
+        return share((double) TimeUnit.MILLISECONDS.toNanos(busyMillis - busyBefore) / (sampledNanos - sampledBefore));
+    }
+
+    private long readBusyMillis() {
+        try {
+            return device.isPresent() ? device.get().busyMillis() : 0;
+        } catch (IOException e) {
+            LOG.debug("the device of {} has no statistics: {}", dataDirectory, e.toString());
+            return busyMillis;
         }
-        long elapsedMillis = disk.getTimeStamp() - diskStampMillis;
-        long busyMillis = disk.getTransferTime() - diskTransferMillis;
-        diskStampMillis = disk.getTimeStamp();
-        diskTransferMillis = disk.getTransferTime();
-        return elapsedMillis <= 0 ? 0 : share((double) busyMillis / elapsedMillis);
     }
 
     private DiskSpace space() {
@@ -93,33 +102,17 @@ public final class OshiHostStatistics implements HostStatistics {
         return Double.isNaN(value) ? 0 : Math.max(0, Math.min(1, value));
     }
 
-    /** Finds the disk under a directory by device number; overlays and network filesystems have no disk. */
-    private static final class DataDisk {
+    /** Samples the CPUs and the memory. Not thread-safe. */
+    private static final class Host {
+        private final HardwareAbstractionLayer hardware = new SystemInfo().getHardware();
+        private final CentralProcessor processor = hardware.getProcessor();
+        private final GlobalMemory memory = hardware.getMemory();
+        private long[] ticks = processor.getSystemCpuLoadTicks();
 
-        private DataDisk() {}
-
-        /** The disk of {@code directory}; if there is only one disk, that one; otherwise null. */
-        static @Nullable HWDiskStore find(List<HWDiskStore> disks, Path directory) {
-            long device = deviceOf(directory);
-            int major = (int) ((device >>> 8) & 0xfff);
-            int minor = (int) ((device & 0xff) | ((device >>> 12) & 0xfff00));
-            for (HWDiskStore disk : disks) {
-                for (HWPartition partition : disk.getPartitions()) {
-                    if (partition.getMajor() == major && partition.getMinor() == minor) {
-                        return disk;
-                    }
-                }
-            }
-            return disks.size() == 1 ? disks.get(0) : null;
-        }
-
-        private static long deviceOf(Path directory) {
-            try {
-                return (Long) Files.getAttribute(directory, "unix:dev");
-            } catch (IOException | UnsupportedOperationException e) {
-                LOG.debug("device of {}: {}", directory, e.toString());
-                return 0;
-            }
+        HostLoad sample() {
+            double load = processor.getSystemCpuLoadBetweenTicks(ticks);
+            ticks = processor.getSystemCpuLoadTicks();
+            return new HostLoad(share(load), memory.getTotal(), memory.getAvailable(), 0, 0, 0);
         }
     }
 }

@@ -1,0 +1,118 @@
+package io.dbfs.cluster.task;
+
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.config.BackgroundTimer;
+import io.dbfs.proto.ChunkRecord;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the chunks that have a replica on the wrong disk class. Chunks age without any command, so the records are scanned repeatedly,
+ * and a new leader needs no stored state. Guarded by its owner's lock.
+ */
+final class MigrationScan {
+    private static final int SCAN_PER_TICK = 5000;
+    private static final int QUEUED_MAX = 1024;
+    private static final int OFFERED_MAX = 64;
+
+    /** The pause after a pass, in ticks for each tick that it has taken. */
+    private static final int PAUSE_FACTOR = 10;
+
+    private static final long PAUSE_TICKS_MAX =
+            BackgroundTimer.REBALANCE_PAUSE.duration().toSeconds();
+
+    private final Set<ChunkId> queued = new LinkedHashSet<>();
+
+    /** The records of these chunks may not show their last move yet. */
+    private final Set<ChunkId> justMoved = new HashSet<>();
+
+    private long after;
+    private long passTicks;
+    private long pauseTicks;
+    private long overflowedInPass;
+    private long overflowed;
+
+    /** What a chunk needs. */
+    enum Need {
+        NOTHING,
+        MOVE,
+        /** Its policy names a class in which no suitable disk has room. */
+        SPACE
+    }
+
+    /** Scans the next chunks. It is called once per second. */
+    void tick(ContentsView view, Function<ChunkRecord, Need> needs) {
+        justMoved.clear();
+        queued.removeIf(chunk -> view.chunk(chunk).map(needs).orElse(Need.NOTHING) != Need.MOVE);
+        if (--pauseTicks > 0 || queued.size() >= QUEUED_MAX) {
+            return;
+        }
+        passTicks++;
+        int[] left = {SCAN_PER_TICK};
+        view.chunkRecords(after, (chunk, record) -> {
+            after = chunk.value();
+            Need need = needs.apply(record);
+            if (need == Need.MOVE) {
+                queued.add(chunk);
+            } else if (need == Need.SPACE) {
+                overflowedInPass++;
+            }
+            return --left[0] > 0 && queued.size() < QUEUED_MAX;
+        });
+        if (left[0] > 0 && queued.size() < QUEUED_MAX) {
+            overflowed = overflowedInPass;
+            pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * PAUSE_FACTOR);
+            restart();
+        }
+    }
+
+    /** Returns some queued chunks, and different ones in the next call. */
+    List<ChunkId> next() {
+        List<ChunkId> offered = queued.stream()
+                .filter(chunk -> !justMoved.contains(chunk))
+                .limit(OFFERED_MAX)
+                .toList();
+        offered.forEach(queued::remove);
+        queued.addAll(offered);
+        return offered;
+    }
+
+    void finished(ChunkId chunk) {
+        if (queued.contains(chunk)) {
+            justMoved.add(chunk);
+        }
+    }
+
+    /** Leaves a chunk to the next pass, so that failing moves cannot fill the queue. */
+    void postpone(ChunkId chunk) {
+        queued.remove(chunk);
+    }
+
+    /** The chunks that wait or are moving, and whether the scan may find more. */
+    record Backlog(Set<ChunkId> chunks, boolean isPartial) {}
+
+    Backlog backlog() {
+        return new Backlog(Set.copyOf(queued), after != 0);
+    }
+
+    long overflowed() {
+        return Math.max(overflowed, overflowedInPass);
+    }
+
+    private void restart() {
+        after = 0;
+        passTicks = 0;
+        overflowedInPass = 0;
+    }
+
+    void clear() {
+        restart();
+        queued.clear();
+        pauseTicks = 0;
+        overflowed = 0;
+    }
+}

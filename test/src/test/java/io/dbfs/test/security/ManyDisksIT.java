@@ -1,0 +1,158 @@
+package io.dbfs.test.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.test.disk.ImageDisks;
+import io.dbfs.test.harness.HostNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three hosts, each with a disk for the metadata, an SSD and a hard disk in one storage process. */
+@Timeout(900)
+final class ManyDisksIT {
+    private static final HostNetwork NETWORK = new HostNetwork();
+    private static final int NODES = 9;
+
+    @TempDir
+    static Path directory;
+
+    private static DiskHost first;
+    private static DiskHost second;
+
+    @BeforeAll
+    @Timeout(900)
+    static void createSystem() throws IOException {
+        List<DiskHost> hosts = NETWORK.start(directory, "a", "b", "c").stream()
+                .map(DiskHost::new)
+                .toList();
+        first = hosts.get(0);
+        second = hosts.get(1);
+        for (DiskHost host : hosts) {
+            host.format("metadata", "fast", "slow");
+            String setup =
+                    (host.equals(first) ? "init" : "join " + HostNetwork.token(first.dbfs("token create --role node")))
+                            + " --disk @fast --disk hdd:@slow";
+            host.dbfs(setup + " --no-start");
+            host.run("echo 'dead_after: 12s' >>/etc/dbfs/disk1.yaml");
+            host.dbfs(setup);
+        }
+        first.dbfs("mount " + first.network().mount() + " --daemon");
+    }
+
+    @AfterAll
+    static void destroySystem() {
+        NETWORK.close();
+    }
+
+    @BeforeEach
+    void awaitHealth() {
+        first.awaitNodes(NODES, " healthy ");
+        first.awaitNodes(3, " (leader|voter) .* 0 B +ssd \\(metadata\\)");
+    }
+
+    /** Writes a file of ten chunks. */
+    private static void write(String file) {
+        first.onMount("for i in $(seq 10); do seq 200000 >>" + file + "; sync " + file + "; done");
+    }
+
+    private static void verify(String file) {
+        first.dbfs("get /" + file + " @copy");
+        first.run("for i in $(seq 10); do seq 200000; done | cmp - copy; rm copy");
+    }
+
+    @Test
+    void aDiskIsAddedAndRemovedWithoutARestartOrAnotherRaftMember() {
+        List<String> processes = second.storageProcesses();
+        second.format("added");
+        second.dbfs("node add @added");
+        first.awaitNodes(7, ":7500 .* healthy +storage ");
+        write("spread");
+        assertEquals(1, second.network().tryDbfs("node", "detach", "b-disk3").status());
+        first.dbfs("node drain b-disk3 --wait");
+        first.dbfs("node remove b-disk3");
+        second.dbfs("node detach b-disk3");
+        second.run("umount added");
+        verify("spread");
+        assertEquals(1, processes.size());
+        assertEquals(processes, second.storageProcesses());
+    }
+
+    @Test
+    void dataIsPlacedByClassAndMovesWithAge() {
+        first.onMount("mkdir hot; sync hot");
+        first.dbfs("policy set /hot --replicas 3");
+        first.dbfs("policy set /hot --class ssd --move-to hdd --after 7d");
+        write("hot/file");
+        String placed = first.dbfs("why /hot/file");
+        assertTrue(
+                placed.contains("3 replicas on ssd") && placed.contains(", ssd)") && !placed.contains(", hdd)"),
+                placed);
+
+        first.dbfs("policy set /hot --class ssd --move-to hdd --after 1s --recursive");
+        first.await(
+                "why /hot/file",
+                why -> why.contains("3 replicas") && why.contains(", hdd)") && !why.contains(", ssd)"));
+        verify("hot/file");
+        assertTrue(first.dbfs("status").contains("Space by class: ssd "));
+        first.onMount("[ $(stat -f -c %b hot) -lt $(($(stat -f -c %b .) / 2)) ]");
+    }
+
+    private static void survives(String file, String fault, String finding) {
+        write(file);
+        second.run(fault);
+        write(file + "-later");
+        first.await("health", Pattern.compile("DISK_FAILED +node " + finding).asPredicate());
+        first.awaitNodes(1, " DEAD ");
+        first.awaitNodes(NODES - 1, " healthy ");
+        first.await("status", status -> status.contains(" 0 under-replicated"));
+        verify(file);
+        verify(file + "-later");
+    }
+
+    @Test
+    void aDiskWithErrorsFailsAloneAndReturnsAfterItsRepair() {
+        survives("errors", ImageDisks.shutdown("slow"), "b-disk2: /var/lib/dbfs/slow \\(/dev/loop");
+        second.run("umount slow");
+        first.await("health", findings -> findings.contains("not mounted"));
+        assertEquals("", second.run("ls -A slow"));
+        second.mount("slow");
+        awaitHealth();
+    }
+
+    @Test
+    void aDiskThatHangsFailsAlone() {
+        try {
+            survives("hang", "fsfreeze -f fast", "b-disk1: .* not responding");
+        } finally {
+            second.run("fsfreeze -u fast");
+        }
+        awaitHealth();
+    }
+
+    @Test
+    void aProcessStartsWithoutItsMetadataOrADiskAndWritesNothingUnderneath() throws IOException {
+        second.killStorage();
+        second.run("umount metadata slow");
+        second.startStorage();
+        first.await(
+                "health",
+                findings -> findings.contains("node b: /var/lib/dbfs/metadata")
+                        && findings.contains("node b-disk2: /var/lib/dbfs/slow"));
+        first.awaitNodes(1, " b-disk1 .* healthy ");
+        write("boot");
+        assertEquals("", second.run("find metadata slow -mindepth 1"));
+        second.mount("metadata");
+        second.mount("slow");
+        awaitHealth();
+        verify("boot");
+    }
+}

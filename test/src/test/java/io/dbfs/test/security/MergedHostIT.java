@@ -1,0 +1,53 @@
+package io.dbfs.test.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.test.harness.HostNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A host with a process for each disk is merged, and then encrypted. */
+@Timeout(900)
+final class MergedHostIT {
+    @Test
+    void aMergeKeepsTheChunksAndTheQuorum(@TempDir Path directory) throws IOException {
+        try (HostNetwork network = new HostNetwork()) {
+            DiskHost host = new DiskHost(network.start(directory, "a").get(0));
+            host.format("one", "two");
+            host.dbfs("init --data @one");
+            host.dbfs("node add @two --port 7510");
+            host.run("ln -s one/log log");
+            host.awaitNodes(2, " (leader|voter) ");
+            host.dbfs("mount " + host.network().mount() + " --daemon");
+            host.onMount("seq 500000 >before; sync before");
+            String listChunks = "find two/chunks -name '*.chunk' -printf '%i %T@ %p\\n' | sort";
+            String chunks = host.run(listChunks);
+            assertFalse(chunks.isEmpty());
+            assertTrue(host.network().tryDbfs("node", "merge").err().contains("one replica"));
+
+            host.dbfs("node merge --force");
+            // The command was interrupted before its last step.
+            host.run("mv /etc/dbfs/disk2.yaml{.merged,}");
+            host.dbfs("node merge --force");
+            assertTrue(host.dbfs("node merge").contains("no storage processes to merge"));
+            assertEquals(1, host.storageProcesses().size());
+            assertEquals(chunks, host.run("test ! -e two/raft; " + listChunks));
+            host.awaitNodes(1, " a-disk2 .*:7500 .* healthy +storage ");
+            host.onMount("seq 500000 >after; sync after");
+
+            host.dbfs("encryption enable");
+            host.run(
+                    "grep -h directory_id one/disk1/KEYS two/KEYS | sort -u | wc -l | grep -x 2; test ! -e two/chunks");
+            host.killStorage();
+            host.startStorage();
+            host.awaitNodes(2, " healthy ");
+            host.dbfs("get /before @copy");
+            host.onMount("cmp after " + DiskHost.DISKS + "copy");
+        }
+    }
+}
