@@ -16,7 +16,9 @@ enum FaultKind {
     BLACKOUT,
     /** The disk of a server has no free block. */
     FULL,
-    /** Bits are flipped in the chunks of one node. */
+    /** One of the further disks of a storage process disappears. */
+DISK,
+/** Bits are flipped in the chunks of one node. */
     DAMAGE,
     /** The daemon of a mount is killed, reloaded or paused. */
     DAEMON,

@@ -11,10 +11,11 @@ record MemberActions(Thrasher run, Dice dice) {
     void drainNode() {
         ensureSpareNode();
         Site.Server node = dice.oneOf(run.site().group(Site.MAIN));
-        run.round(Action.DRAIN_NODE.label(), Site.MAIN, MAINTENANCE, round -> {
-            run.admin().run("node drain " + node.name() + (dice.oneIn(3) ? "" : " --wait"));
-            dice.idle(0, 3_000);
-            run.admin().run("node undrain " + node.name());
+        String disk = dice.oneOf(run.site().nodes(node));
+run.round(Action.DRAIN_NODE.label(), Site.MAIN, MAINTENANCE, round -> {
+run.admin().run("node drain " + disk + (dice.oneIn(3) ? "" : " --wait"));
+dice.idle(0, 3_000);
+run.admin().run("node undrain " + disk);
         });
     }
 
@@ -30,17 +31,13 @@ record MemberActions(Thrasher run, Dice dice) {
         run.round(
                 Action.REPLACE_NODE.label(), Site.MAIN, isLost ? Set.of(Round.Event.DISK_LOSS) : MAINTENANCE, round -> {
                     if (!isLost) {
-                        run.admin().run("node drain " + node.name() + " --wait");
+                        run.site().nodes(node).forEach(disk -> run.admin().run("node drain " + disk + " --wait"));
                     }
                     if (run.site().shape().replicasMin() == 1) {
                         round.record(Round.Event.UNCOMMITTED_LOSS);
                     }
                     run.site().expectRemoval(node);
-                    run.admin()
-                            .runUntil(
-                                    "node remove " + node.name(),
-                                    result -> result.status() == 0
-                                            || listed("node", node).isEmpty());
+                    for (String disk : run.site().nodes(node)) { run.admin().runUntil("node remove " + disk, result -> result.status() == 0 || listed("node", node).stream().noneMatch(member -> Admin.text(member, "name").equals(disk))); }
                     run.tasks().await(node.name() + " has left", () -> listed("node", node));
                     run.site().discard(node);
                 });
@@ -91,7 +88,7 @@ record MemberActions(Thrasher run, Dice dice) {
                 .await(
                         "the new nodes have joined",
                         () -> nodes.stream()
-                                .filter(node -> listed("node", node).isEmpty())
+                                .filter(node -> listed("node", node).size() < run.site().nodes(node).size())
                                 .map(Site.Server::name)
                                 .toList());
     }

@@ -1,5 +1,7 @@
 package io.dbfs.test.thrasher;
 
+import java.util.List;
+
 import io.dbfs.common.ExitCode;
 import io.dbfs.test.harness.DbfsCommand;
 import java.util.Map;
@@ -9,7 +11,9 @@ import java.util.function.Supplier;
 
 /** Short administrative commands, which run one after the other in every round, beside its {@link Action}. */
 final class RoutineCommands {
-    private final Thrasher run;
+    private static final List<String> DISK_POLICIES = List.of(" --class default", " --class ssd", " --class hdd", " --class ssd --move-to hdd --after 10s");
+
+private final Thrasher run;
     private final Map<Workspace, Long> lowestQuotas = new ConcurrentHashMap<>();
 
     RoutineCommands(Thrasher run) {
@@ -44,7 +48,7 @@ final class RoutineCommands {
         Site.Server node = dice.oneOf(run.site().runningNodes());
         int replicas = dice.between(
                 run.site().shape().replicasMin(), run.site().shape().replicasMax());
-        switch (dice.between(0, 12)) {
+        switch (dice.between(0, 14)) {
             case 0 -> {
                 long limit = 1 + workspace.current().bytes() * dice.between(80, 200) / 100;
                 lowestQuotas.merge(workspace, limit, Math::min);
@@ -62,7 +66,9 @@ final class RoutineCommands {
             case 6 -> command(round, "snapshot schedule", dice.oneIn(3) ? " --off" : " --yes --minutely 1");
             case 7 -> command(round, "node maintenance", " " + node.name() + " --for 5s");
             case 8 -> attempt(round, "fsck --repair", () -> run.checks().fsck(" --repair"));
-            default -> {
+            case 9 -> command(round, "policy set", " " + workspace.path() + dice.oneOf(DISK_POLICIES) + " --recursive");
+case 10 -> command(round, "cluster set", " " + node.group() + dice.oneOf(DISK_POLICIES));
+default -> {
                 if (run.snapshots().isFull()) {
                     attempt(round, "snapshot delete", () -> run.snapshots().deleteOne(dice));
                 } else {

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * @param encrypted whether the system is encrypted from its creation
  * @param waves how often faults are injected and healed in a round
  * @param timers in seconds
+ * @param furtherDisks the number of disks of each storage process besides its data directory, alternately hard disks and SSDs
+ * @param separatesMetadata whether the data directory of a process with further disks stores no chunks
  */
 record Shape(
         int chunkKibibytes,
@@ -24,7 +26,7 @@ record Shape(
         int deadAfterSeconds,
         int lockLeaseSeconds,
         int waves,
-        Map<BackgroundTimer, Integer> timers) {
+        Map<BackgroundTimer, Integer> timers, int furtherDisks, boolean separatesMetadata) {
     /** No timeout of a client, and no lifetime of an uncommitted chunk, is shorter than this. */
     static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(25);
 
@@ -52,8 +54,7 @@ record Shape(
                 dice.oneIn(2),
                 dice.between(6, 15),
                 dice.between(6, 10),
-                dice.between(1, 3),
-                timers);
+                dice.between(1, 3), timers, dice.between(0, 3), dice.oneIn(2));
     }
 
     Map<String, String> environment() {

@@ -1,5 +1,8 @@
 package io.dbfs.test.thrasher;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cli.Dbfs;
@@ -62,7 +65,8 @@ final class Site implements AutoCloseable {
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final Set<Server> stopped = ConcurrentHashMap.newKeySet();
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger serial = new AtomicInteger();
+    private final Set<Path> failedDisks = ConcurrentHashMap.newKeySet();
+private final AtomicInteger serial = new AtomicInteger();
 
     Site(Path directory, Shape shape) {
         this.directory = directory;
@@ -187,7 +191,7 @@ final class Site implements AutoCloseable {
     /** Confirms that the erased disks of a group are mounted, as the manual requires for an encrypted system. */
     void confirmErased(String name) {
         if (isEncrypted()) {
-            group(name).forEach(server -> Shell.run(file(server.name()), "mkdir -m 700 data; touch data/LOCK"));
+            group(name).forEach(server -> Shell.run(file(server.name()), "mkdir -p -m 700 data; touch data/LOCK"));
         }
     }
 
@@ -263,8 +267,30 @@ final class Site implements AutoCloseable {
                                         server.address(),
                                         disks.create(server.name()),
                                         server.host().security().path(),
-                                        membership));
-    }
+                                        membership)); addFurtherDisks(server); }
+
+/** Returns the names of a server's further disks, which are directories on its image. */
+List<String> furtherDisks(Server server) {
+return IntStream.rangeClosed(1, server.group().equals(SUPERNODE) ? 0 : shape.furtherDisks()).mapToObj(number -> server.name() + "-disk" + number).toList();
+}
+
+/** Returns the names of all nodes of a storage process. */
+List<String> nodes(Server server) { return Stream.concat(furtherDisks(server).stream(), Stream.of(server.name())).toList(); }
+
+private void addFurtherDisks(Server server) {
+List<String> entries = new ArrayList<>();
+for (String disk : furtherDisks(server)) {
+Shell.run(file(server.name()), "mkdir -p data " + disk + "; touch data/LOCK " + disk + "/LOCK; sync -f .");
+entries.add(disk + (entries.size() % 2 == 0 ? "=hdd:" : "=ssd:") + file(server.name()).resolve(disk));
+}
+if (!entries.isEmpty()) { configure(server, "disks", String.join(",", entries)); configure(server, "chunks", String.valueOf(!shape.separatesMetadata())); }
+}
+
+/** Makes a further disk look unmounted until {@link #mend}. */
+void failDisk(Server server, String disk) {
+Path path = file(server.name()).resolve(disk);
+if (failedDisks.add(path)) { Shell.run(directory, "mv " + path + " " + path + ".away; sync -f " + path + ".away"); }
+}
 
     /** Changes a setting for the next start of a server. */
     void configure(Server server, String key, String value) {
@@ -300,6 +326,8 @@ final class Site implements AutoCloseable {
 
     /** Ends all faults. */
     void mend() {
+// This fails if a server has written to the place of a missing disk.
+failedDisks.forEach(path -> Shell.run(directory, "d=" + path + "; if [ -e $d.away ]; then mv -T $d.away $d; sync -f $d; fi")); failedDisks.clear();
         hosts.forEach(host -> host.faults().mend());
     }
 
