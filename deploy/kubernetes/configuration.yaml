@@ -36,6 +36,17 @@ data:
     set -eu
     sed "s/POD/$POD/; s/HOST/$HOST/" /configuration/node.yaml > /etc/dbfs/disk1.yaml
     case $POD in *-0) echo "members: [$POD.dbfs-node.dbfs.svc:7500]" >> /etc/dbfs/disk1.yaml ;; esac
+    # Each volume below /disks is a further disk. Kubernetes starts the pod only when all of them are mounted.
+    [ ! -d /disks ] || echo disks: >> /etc/dbfs/disk1.yaml
+    for volume in /disks/*; do
+      [ -d "$volume" ] || continue
+      name=${volume##*/}
+      case $name in hdd*) class=hdd: ;; ssd*) class=ssd: ;; *) class= ;; esac
+      echo "  - $POD-$name=$class$volume/dbfs" >> /etc/dbfs/disk1.yaml
+      for directory in /var/lib/dbfs/disk1 "$volume/dbfs"; do
+        mkdir -p -m 700 "$directory" && touch "$directory/LOCK" || echo "$directory stays out of service" >&2
+      done
+    done
     [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$POD" --address "$POD.dbfs-node.dbfs.svc" < /token/token
   # What mounts.
   mount.sh: |

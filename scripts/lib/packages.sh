@@ -82,6 +82,7 @@ missing_packages() {
         command -v ip >/dev/null || echo iproute2
         command -v nsenter >/dev/null || echo util-linux
         ;;
+      fusepy) [[ -f /usr/lib/python3/dist-packages/fusepy.py ]] || echo python3-fusepy ;;
       restic) command -v restic >/dev/null || echo restic ;;
       programs) missing_programs ;;
       hosts)

@@ -35,7 +35,8 @@ def scripts(*commands: str) -> list[str]:
 # The longest steps come first, so that no CPU is left idle at the end.
 STEPS = {
     "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
-                    scripts("systemd-test three_hosts from_init from_release boots restarts encrypted_restore")),
+                    scripts("systemd-test three_hosts from_init from_release boots restarts encrypted_restore",
+                            "systemd-test many_disks")),
     "programs": Step("git, SQLite, PostgreSQL, rsync, Maven and others, on DBFS and on the local disk",
                      scripts("programs"), uses_host_ports=True),
     "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",

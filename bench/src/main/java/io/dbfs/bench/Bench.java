@@ -218,6 +218,8 @@ final class Bench {
                 new OverheadExperiment(start("metrics", layout.withMetrics()), start("none", layout), options, report)
                         .metrics();
             case KEEPER -> KeeperExperiment.run(start("DBFS", layout), options, report);
+            case MANY_DISKS -> disks().many();
+            case SLOW_DISKS -> disks().slow(scripts.resolve("lib/slow-disk"));
             case BACKUP_RATES -> new BackupExperiment(start("DBFS", layout), options, report).rates();
             case BACKUP_INCREMENTAL -> new BackupExperiment(start("DBFS", layout), options, report).incremental();
             case QUOTA_RATES -> quotas().rates(options.rounds(1, 5));
@@ -238,6 +240,10 @@ final class Bench {
     /** The Java client can choose the size of its messages only without TLS. */
     private ServicesExperiment services(Layout wanted) throws IOException {
         return new ServicesExperiment(start("DBFS", wanted.withTls(false)), workspace, options, report);
+    }
+
+    private DisksExperiment disks() {
+        return new DisksExperiment((name, disks) -> start(name, layout.withDisks(disks)), workspace, options, report);
     }
 
     private QuotaExperiment quotas() throws IOException {

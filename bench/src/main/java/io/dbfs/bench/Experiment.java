@@ -31,6 +31,8 @@ enum Experiment {
     TLS("the overhead of TLS"),
     METRICS("the overhead of scraping metrics"),
     KEEPER("small files on a mount with and without a keeper"),
+    MANY_DISKS("the memory and CPU time of three hosts with eight disks each, and with one"),
+    SLOW_DISKS("synced writes with chunks on disks that take 8 ms for each seek and sync"),
     BACKUP_RATES("a first content backup and a restore, beside restic on the local disk"),
     BACKUP_INCREMENTAL("a content backup in which 100 of 1,000,000 files have changed"),
     QUOTA_RATES("creates and streamed writes with and without a quota"),

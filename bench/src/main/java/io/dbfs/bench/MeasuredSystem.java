@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.client.DbfsFileSystem;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -26,6 +27,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The servers of a DBFS system and a mount with a keeper, started on loopback by the launcher that users run. */
@@ -51,31 +54,40 @@ final class MeasuredSystem implements Side, Closeable {
     final AdminClient admin;
     private final String name;
     private final Path script;
+    private final int nodeCount;
     private final List<String> mountOptions;
     private final Optional<Path> certificates;
     private final List<MountProcess> mounts = new CopyOnWriteArrayList<>();
     private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
 
+    /** The number of further disks of each storage process, and the lines of configuration for each process name. */
+    record Disks(int further, UnaryOperator<String> settings) {}
+
     /** The processes and settings of a system. Each cluster has {@code nodes} nodes. */
-    record Layout(int supernodes, int clusters, int nodes, int replicas, boolean tls, boolean metrics) {
+    record Layout(int supernodes, int clusters, int nodes, int replicas, boolean tls, boolean metrics, Disks disks) {
         static Layout of(BenchOptions options) {
-            return new Layout(options.supernodes(), 1, 3, 2, options.tls, /* metrics= */ false);
+            return new Layout(
+                    options.supernodes(), 1, 3, 2, options.tls, /* metrics= */ false, new Disks(0, node -> ""));
         }
 
         Layout withOneReplica() {
-            return new Layout(supernodes, clusters, nodes, 1, tls, metrics);
+            return new Layout(supernodes, clusters, nodes, 1, tls, metrics, disks);
         }
 
         Layout withSingleNodeClusters(int count) {
-            return new Layout(supernodes, count, 1, 1, tls, metrics);
+            return new Layout(supernodes, count, 1, 1, tls, metrics, disks);
         }
 
         Layout withTls(boolean enabled) {
-            return new Layout(supernodes, clusters, nodes, replicas, enabled, metrics);
+            return new Layout(supernodes, clusters, nodes, replicas, enabled, metrics, disks);
+        }
+
+        Layout withDisks(Disks further) {
+            return new Layout(supernodes, clusters, nodes, replicas, tls, metrics, further);
         }
 
         Layout withMetrics() {
-            return new Layout(supernodes, clusters, nodes, replicas, tls, /* metrics= */ true);
+            return new Layout(supernodes, clusters, nodes, replicas, tls, /* metrics= */ true, disks);
         }
     }
 
@@ -94,11 +106,24 @@ final class MeasuredSystem implements Side, Closeable {
             system.addCluster(
                     layout.clusters() == 1 ? "node" : "node" + cluster + "-",
                     layout.nodes(),
-                    "replicas: %1$d\nmin_replicas: %1$d".formatted(layout.replicas()));
+                    node -> "replicas: %1$d\nmin_replicas: %1$d\n%2$s"
+                            .formatted(
+                                    layout.replicas(), layout.disks().settings().apply(node)));
+        }
+        nodeCount = system.nodes().size() * (1 + layout.disks().further());
+        if (layout.disks().further() > 0) {
+            for (Server node : system.nodes()) {
+                markDisk(home.resolve(node.process().name()));
+            }
         }
         servers.addAll(system.servers());
         mounts.add(system.mainMount("mount", mountOptions));
         admin = new AdminClient(system.supernodeAddresses(), Duration.ofMinutes(2), security(Role.ADMIN));
+    }
+
+    /** Creates a directory that counts as a mounted disk. */
+    static void markDisk(Path directory) throws IOException {
+        Files.createFile(Files.createDirectories(directory).resolve(DataDirectory.LOCK_FILE));
     }
 
     private ProcessBuilder command(List<String> arguments) {
@@ -129,7 +154,7 @@ final class MeasuredSystem implements Side, Closeable {
                                 .flatMap(cluster -> cluster.getNodesList().stream())
                                 .filter(node -> node.getHealth() == Health.HEALTHY)
                                 .count()
-                        == system.nodes().size());
+                        == nodeCount);
     }
 
     static void await(String description, BooleanSupplier condition) throws IOException {

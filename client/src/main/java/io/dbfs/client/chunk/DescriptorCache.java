@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.NodeId;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
@@ -23,7 +24,7 @@ final class DescriptorCache implements AutoCloseable {
     private volatile boolean closed;
 
     /** A chunk on one node. {@code direct}: opened for direct I/O. */
-    record Key(String address, ChunkId chunk, boolean direct) {}
+    record Key(String address, NodeId node, ChunkId chunk, boolean direct) {}
 
     /** {@code timer} runs short tasks, and only while files are open. {@code nanoClock} counts nanoseconds from any origin. */
     DescriptorCache(ScheduledExecutorService timer, LongSupplier nanoClock) {

@@ -12,15 +12,17 @@ import io.dbfs.proto.DescriptorSocket;
 import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Requests open chunk files from one node on this host, one at a time over one connection. Thread-safe. */
+/** Requests open chunk files from one storage process on this host, one at a time over one connection. Thread-safe. */
 final class DescriptorClient implements AutoCloseable {
     /** Limit for one reply. Short, because a stopped node must not hold up readers, which can also read over the network. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final DescriptorSocket address;
-    private final DiskProgress disk = new DiskProgress();
+    private final Map<NodeId, DiskProgress> disks = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private @Nullable UnixSocket socket;
@@ -32,9 +34,9 @@ final class DescriptorClient implements AutoCloseable {
         this.address = address;
     }
 
-    /** Returns the progress tracker of the node's disk. */
-    DiskProgress disk() {
-        return disk;
+    /** Returns the progress tracker of one disk of the process. */
+    DiskProgress disk(NodeId node) {
+        return disks.computeIfAbsent(node, first -> new DiskProgress());
     }
 
     /**

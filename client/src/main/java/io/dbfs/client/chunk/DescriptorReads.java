@@ -74,8 +74,8 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             return false;
         }
         boolean direct = DirectIo.suits(target, offset);
-        if ((direct && read(client, node, new DescriptorCache.Key(address, chunk, /* direct= */ true), offset, target))
-                || read(client, node, new DescriptorCache.Key(address, chunk, /* direct= */ false), offset, target)) {
+        if ((direct && read(client, new DescriptorCache.Key(address, node, chunk, /* direct= */ true), offset, target))
+                || read(client, new DescriptorCache.Key(address, node, chunk, /* direct= */ false), offset, target)) {
             target.position(target.limit());
             return true;
         }
@@ -91,8 +91,8 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             DescriptorClient client = nodes.get(replica.address());
             if (client != null && !chunk.slow().contains(replica.node())) {
                 DescriptorCache.Key key =
-                        new DescriptorCache.Key(replica.address(), chunk.chunk(), /* direct= */ false);
-                ChunkDescriptor descriptor = descriptor(client, replica.node(), key);
+                        new DescriptorCache.Key(replica.address(), replica.node(), chunk.chunk(), /* direct= */ false);
+                ChunkDescriptor descriptor = descriptor(client, key);
                 return descriptor != null
                         && descriptor.hasPageChecksums()
                         && read(client, descriptor, key, offset, target);
@@ -101,8 +101,8 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
         return false;
     }
 
-    private boolean read(DescriptorClient client, NodeId node, DescriptorCache.Key key, int offset, ByteBuffer target) {
-        ChunkDescriptor descriptor = descriptor(client, node, key);
+    private boolean read(DescriptorClient client, DescriptorCache.Key key, int offset, ByteBuffer target) {
+        ChunkDescriptor descriptor = descriptor(client, key);
         return descriptor != null && read(client, descriptor, key, offset, target);
     }
 
@@ -112,7 +112,8 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             DescriptorCache.Key key,
             int offset,
             ByteBuffer target) {
-        if (!descriptor.isReadable(offset, target.remaining()) || !client.disk().begin(nanoClock.getAsLong())) {
+        if (!descriptor.isReadable(offset, target.remaining())
+                || !client.disk(key.node()).begin(nanoClock.getAsLong())) {
             return false;
         }
         try {
@@ -125,16 +126,16 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             open.remove(key);
             return false;
         } finally {
-            client.disk().end(nanoClock.getAsLong());
+            client.disk(key.node()).end(nanoClock.getAsLong());
         }
     }
 
-    private @Nullable ChunkDescriptor descriptor(DescriptorClient client, NodeId node, DescriptorCache.Key key) {
+    private @Nullable ChunkDescriptor descriptor(DescriptorClient client, DescriptorCache.Key key) {
         ChunkDescriptor descriptor = open.get(key);
-        return descriptor != null ? descriptor : ask(client, node, key);
+        return descriptor != null ? descriptor : ask(client, key);
     }
 
-    private @Nullable ChunkDescriptor ask(DescriptorClient client, NodeId node, DescriptorCache.Key key) {
+    private @Nullable ChunkDescriptor ask(DescriptorClient client, DescriptorCache.Key key) {
         try {
             synchronized (client) {
                 // Another thread may have opened it while this one waited.
@@ -142,7 +143,7 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
                 if (meanwhile != null) {
                     return meanwhile;
                 }
-                ChunkDescriptor descriptor = client.open(node, key.chunk(), key.direct());
+                ChunkDescriptor descriptor = client.open(key.node(), key.chunk(), key.direct());
                 if (descriptor != null) {
                     open.put(key, descriptor);
                 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.NodeId;
 import io.dbfs.natives.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ final class DescriptorCacheTest {
     }
 
     private static DescriptorCache.Key key(long chunk) {
-        return new DescriptorCache.Key("a:1", new ChunkId(chunk), false);
+        return new DescriptorCache.Key("a:1", new NodeId(1), new ChunkId(chunk), false);
     }
 
     private static void assertClosed(ReadableFile file) {

@@ -42,6 +42,14 @@ final class BufferSettings {
                 : SIZE.parse(text).map(bytes -> (bytes + (1 << 20) - 1) >> 20).orElse(absent);
     }
 
+    /** Returns the number of items in the key {@code disks}. */
+    long furtherDisks() {
+        return values.getOrDefault("disks", "")
+                .chars()
+                .filter(letter -> letter == '=')
+                .count();
+    }
+
     /** Whether the process has an S3 endpoint. */
     boolean servesS3() {
         return hasS3Option || !values.getOrDefault("s3", "").isEmpty();

@@ -23,6 +23,9 @@ public final class JvmMemory {
     /** A buffer for each request of an S3 endpoint, and those that its server keeps. */
     private static final long S3_BUFFERS = 96;
 
+    /** The buffers of all reads and uploads that a further disk admits at once. */
+    private static final long DISK_BUFFERS = 24;
+
     private static final long BLOCK_CACHE_MAX = 256;
     private static final long MEMORY_PER_BLOCK_CACHE = 256;
     private static final long MEMORY_PER_HEAP = 16;
@@ -122,6 +125,8 @@ public final class JvmMemory {
                             + " MiB (expected: " + (direct + OTHER + HEAP_MIN) + " MiB or more for dbfs " + role + ")");
         }
         long spare = Math.max(0, Math.min(memory.group(), memory.physical()) - needed - direct - OTHER);
+        long forDisks = Math.min(spare, buffers.furtherDisks() * DISK_BUFFERS);
+        spare -= forDisks;
         long heap = needed + spare / SPARE_PER_HEAP;
         long metadataCache = METADATA_CACHE + spare / SPARE_PER_METADATA_CACHE;
         if (!isConfigured) {
@@ -138,7 +143,7 @@ public final class JvmMemory {
         options.add("-Xms" + start.initial + "m");
         options.add("-Xmn" + start.young + "m");
         options.add("-Xmx" + (shrinks ? left : heap) + "m");
-        options.add("-XX:MaxDirectMemorySize=" + direct + "m");
+        options.add("-XX:MaxDirectMemorySize=" + (direct + forDisks) + "m");
         return options;
     }
 

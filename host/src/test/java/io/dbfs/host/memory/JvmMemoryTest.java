@@ -128,4 +128,12 @@ final class JvmMemoryTest {
                 .orElseThrow()
                 .substring(prefix.length());
     }
+
+    @Test
+    void furtherDisksGetBuffersAsFarAsTheLimitAllows() throws IOException {
+        String file = Files.writeString(directory.resolve("own.yaml"), "disks:\n  - a=/a\n  - b=hdd:/b\n")
+                .toString();
+        assertEquals("336m", option(DIRECT, SMALL, "node", "-c", file));
+        assertEquals("288m", option(DIRECT, new AvailableMemory(2048, 600, 600), "node", "-c", file));
+    }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.setup.diagnostics;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
@@ -9,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -27,6 +30,23 @@ final class DataDirectoryCheck {
 
     DataDirectoryCheck(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+    }
+
+    /** Checks all directories of a server. Commits do not wait for further disks, so their latency is not measured. */
+    List<Diagnosis> run(ConfiguredServer server) {
+        if (server.furtherDisks().isEmpty()) {
+            return run(server.data());
+        }
+        List<Diagnosis> results =
+                new ArrayList<>(unmounted(server.data()).map(List::of).orElseGet(() -> run(server.data())));
+        server.furtherDisks().forEach(disk -> results.add(unmounted(disk).orElseGet(() -> space(disk, disk))));
+        return results;
+    }
+
+    private static Optional<Diagnosis> unmounted(Path disk) {
+        return Files.notExists(disk.resolve(DataDirectory.LOCK_FILE))
+                ? Optional.of(Diagnosis.problem("disk " + disk, "not mounted", "mount the disk, or replace it"))
+                : Optional.empty();
     }
 
     List<Diagnosis> run(Path data) {

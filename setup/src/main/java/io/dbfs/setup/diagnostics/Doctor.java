@@ -21,7 +21,7 @@ public final class Doctor {
         DataDirectoryCheck directories = new DataDirectoryCheck(System::nanoTime);
         for (ConfiguredServer server : servers.isEmpty() ? ConfiguredServer.USUAL : servers) {
             results.addAll(ports.run(server));
-            results.addAll(directories.run(server.data()));
+            results.addAll(directories.run(server));
         }
         servers.forEach(server ->
                 EncryptionCheck.run(ServerFile.of(Path.of(server.name()))).ifPresent(results::add));

@@ -33,7 +33,8 @@ final class DoctorChecksTest {
             ConfiguredServer server = new ConfiguredServer(
                     "a server",
                     new ServerAddress("127.0.0.1:" + api.getLocalPort(), "127.0.0.1:" + raft.getLocalPort()),
-                    directory);
+                    directory,
+                    List.of());
             assertEquals(
                     List.of(Verdict.PROBLEM, Verdict.PROBLEM), verdicts(new PortCheck(address -> false).run(server)));
             assertEquals(List.of(Verdict.OK), verdicts(new PortCheck(address -> true).run(server)));
@@ -110,12 +111,25 @@ final class DoctorChecksTest {
     void nothingIsAdvisedThatInitHasDone() throws IOException {
         Path units = Files.createDirectories(directory.resolve("etc/systemd/system/multi-user.target.wants"));
         Files.createSymbolicLink(units.resolve("dbfs-node@disk1.service"), Path.of("unit"));
-        ConfiguredServer node =
-                new ConfiguredServer("disk1", new ServerAddress("192.0.2.1:7500", "192.0.2.1:7501"), directory);
+        ConfiguredServer node = new ConfiguredServer(
+                "disk1", new ServerAddress("192.0.2.1:7500", "192.0.2.1:7501"), directory, List.of());
         List<Diagnosis> results = new HostCheck(directory)
                 .run(List.of(node)).stream()
                         .filter(result -> List.of("host name", "open files").contains(result.subject()))
                         .toList();
         assertEquals(List.of(Verdict.OK, Verdict.OK), verdicts(results));
+    }
+
+    @Test
+    void disksThatAreNotMountedAreNamed(@TempDir Path disks) throws IOException {
+        Path mounted = Files.createDirectory(disks.resolve("mounted"));
+        Files.createFile(mounted.resolve("LOCK"));
+        Path missing = disks.resolve("missing");
+        ConfiguredServer server =
+                new ConfiguredServer("disk1", new ServerAddress("a:1", "a:2"), disks, List.of(mounted, missing));
+        assertEquals(
+                List.of("disk " + disks, "space in " + mounted, "disk " + missing),
+                new DataDirectoryCheck(System::nanoTime)
+                        .run(server).stream().map(Diagnosis::subject).toList());
     }
 }

@@ -17,8 +17,8 @@ enum FaultKind {
     /** The disk of a server has no free block. */
     FULL,
     /** One of the further disks of a storage process disappears. */
-DISK,
-/** Bits are flipped in the chunks of one node. */
+    DISK,
+    /** Bits are flipped in the chunks of one node. */
     DAMAGE,
     /** The daemon of a mount is killed, reloaded or paused. */
     DAEMON,

@@ -83,13 +83,13 @@ final class Faults {
             case PAUSE -> hit(kind, server.name(), () -> host.pause(server.process()));
             case FULL -> hit(kind, server.name(), () -> host.fillDisk(server.process()));
             case DISK -> {
-if (!site.furtherDisks(server).isEmpty()) {
-String disk = details.oneOf(site.furtherDisks(server));
-// Until the process notices, it reports the chunks that it is asked for as missing.
-run.health().expectDamage();
-hit(kind, disk, () -> site.failDisk(server, disk));
-}}
-case OUTAGE ->
+                if (!site.furtherDisks(server).isEmpty()) {
+                    String disk = details.oneOf(site.furtherDisks(server));
+
+                    hit(kind, disk, () -> site.failDisk(server, disk));
+                }
+            }
+            case OUTAGE ->
                 hit(
                         kind,
                         server.group(),

@@ -12,10 +12,10 @@ record MemberActions(Thrasher run, Dice dice) {
         ensureSpareNode();
         Site.Server node = dice.oneOf(run.site().group(Site.MAIN));
         String disk = dice.oneOf(run.site().nodes(node));
-run.round(Action.DRAIN_NODE.label(), Site.MAIN, MAINTENANCE, round -> {
-run.admin().run("node drain " + disk + (dice.oneIn(3) ? "" : " --wait"));
-dice.idle(0, 3_000);
-run.admin().run("node undrain " + disk);
+        run.round(Action.DRAIN_NODE.label(), Site.MAIN, MAINTENANCE, round -> {
+            run.admin().run("node drain " + disk + (dice.oneIn(3) ? "" : " --wait"));
+            dice.idle(0, 3_000);
+            run.admin().run("node undrain " + disk);
         });
     }
 
@@ -37,7 +37,15 @@ run.admin().run("node undrain " + disk);
                         round.record(Round.Event.UNCOMMITTED_LOSS);
                     }
                     run.site().expectRemoval(node);
-                    for (String disk : run.site().nodes(node)) { run.admin().runUntil("node remove " + disk, result -> result.status() == 0 || listed("node", node).stream().noneMatch(member -> Admin.text(member, "name").equals(disk))); }
+                    for (String disk : run.site().nodes(node)) {
+                        run.admin()
+                                .runUntil(
+                                        "node remove " + disk,
+                                        result -> result.status() == 0
+                                                || listed("node", node).stream()
+                                                        .noneMatch(member -> Admin.text(member, "name")
+                                                                .equals(disk)));
+                    }
                     run.tasks().await(node.name() + " has left", () -> listed("node", node));
                     run.site().discard(node);
                 });
@@ -88,7 +96,8 @@ run.admin().run("node undrain " + disk);
                 .await(
                         "the new nodes have joined",
                         () -> nodes.stream()
-                                .filter(node -> listed("node", node).size() < run.site().nodes(node).size())
+                                .filter(node -> listed("node", node).size()
+                                        < run.site().nodes(node).size())
                                 .map(Site.Server::name)
                                 .toList());
     }

@@ -1,9 +1,8 @@
 package io.dbfs.test.thrasher;
 
-import java.util.List;
-
 import io.dbfs.common.ExitCode;
 import io.dbfs.test.harness.DbfsCommand;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,9 +10,10 @@ import java.util.function.Supplier;
 
 /** Short administrative commands, which run one after the other in every round, beside its {@link Action}. */
 final class RoutineCommands {
-    private static final List<String> DISK_POLICIES = List.of(" --class default", " --class ssd", " --class hdd", " --class ssd --move-to hdd --after 10s");
+    private static final List<String> DISK_POLICIES =
+            List.of(" --class default", " --class ssd", " --class hdd", " --class ssd --move-to hdd --after 10s");
 
-private final Thrasher run;
+    private final Thrasher run;
     private final Map<Workspace, Long> lowestQuotas = new ConcurrentHashMap<>();
 
     RoutineCommands(Thrasher run) {
@@ -67,8 +67,8 @@ private final Thrasher run;
             case 7 -> command(round, "node maintenance", " " + node.name() + " --for 5s");
             case 8 -> attempt(round, "fsck --repair", () -> run.checks().fsck(" --repair"));
             case 9 -> command(round, "policy set", " " + workspace.path() + dice.oneOf(DISK_POLICIES) + " --recursive");
-case 10 -> command(round, "cluster set", " " + node.group() + dice.oneOf(DISK_POLICIES));
-default -> {
+            case 10 -> command(round, "cluster set", " " + node.group() + dice.oneOf(DISK_POLICIES));
+            default -> {
                 if (run.snapshots().isFull()) {
                     attempt(round, "snapshot delete", () -> run.snapshots().deleteOne(dice));
                 } else {

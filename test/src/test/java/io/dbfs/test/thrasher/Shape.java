@@ -26,7 +26,9 @@ record Shape(
         int deadAfterSeconds,
         int lockLeaseSeconds,
         int waves,
-        Map<BackgroundTimer, Integer> timers, int furtherDisks, boolean separatesMetadata) {
+        Map<BackgroundTimer, Integer> timers,
+        int furtherDisks,
+        boolean separatesMetadata) {
     /** No timeout of a client, and no lifetime of an uncommitted chunk, is shorter than this. */
     static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(25);
 
@@ -54,7 +56,10 @@ record Shape(
                 dice.oneIn(2),
                 dice.between(6, 15),
                 dice.between(6, 10),
-                dice.between(1, 3), timers, dice.between(0, 3), dice.oneIn(2));
+                dice.between(1, 3),
+                timers,
+                dice.between(0, 3),
+                dice.oneIn(2));
     }
 
     Map<String, String> environment() {

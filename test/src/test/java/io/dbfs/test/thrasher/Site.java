@@ -1,8 +1,5 @@
 package io.dbfs.test.thrasher;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cli.Dbfs;
@@ -29,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The hosts, disks and processes of a system with TLS. Thread-safe once it has started. */
 final class Site implements AutoCloseable {
@@ -66,7 +65,7 @@ final class Site implements AutoCloseable {
     private final Set<Server> stopped = ConcurrentHashMap.newKeySet();
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
     private final Set<Path> failedDisks = ConcurrentHashMap.newKeySet();
-private final AtomicInteger serial = new AtomicInteger();
+    private final AtomicInteger serial = new AtomicInteger();
 
     Site(Path directory, Shape shape) {
         this.directory = directory;
@@ -267,30 +266,44 @@ private final AtomicInteger serial = new AtomicInteger();
                                         server.address(),
                                         disks.create(server.name()),
                                         server.host().security().path(),
-                                        membership)); addFurtherDisks(server); }
+                                        membership));
+        addFurtherDisks(server);
+    }
 
-/** Returns the names of a server's further disks, which are directories on its image. */
-List<String> furtherDisks(Server server) {
-return IntStream.rangeClosed(1, server.group().equals(SUPERNODE) ? 0 : shape.furtherDisks()).mapToObj(number -> server.name() + "-disk" + number).toList();
-}
+    /** Returns the names of a server's further disks, which are directories on its image. */
+    List<String> furtherDisks(Server server) {
+        return IntStream.rangeClosed(1, server.group().equals(SUPERNODE) ? 0 : shape.furtherDisks())
+                .mapToObj(number -> server.name() + "-disk" + number)
+                .toList();
+    }
 
-/** Returns the names of all nodes of a storage process. */
-List<String> nodes(Server server) { return Stream.concat(furtherDisks(server).stream(), Stream.of(server.name())).toList(); }
+    /** Returns the names of all nodes of a storage process. */
+    List<String> nodes(Server server) {
+        return Stream.concat(furtherDisks(server).stream(), Stream.of(server.name()))
+                .toList();
+    }
 
-private void addFurtherDisks(Server server) {
-List<String> entries = new ArrayList<>();
-for (String disk : furtherDisks(server)) {
-Shell.run(file(server.name()), "mkdir -p data " + disk + "; touch data/LOCK " + disk + "/LOCK; sync -f .");
-entries.add(disk + (entries.size() % 2 == 0 ? "=hdd:" : "=ssd:") + file(server.name()).resolve(disk));
-}
-if (!entries.isEmpty()) { configure(server, "disks", String.join(",", entries)); configure(server, "chunks", String.valueOf(!shape.separatesMetadata())); }
-}
+    private void addFurtherDisks(Server server) {
+        List<String> entries = new ArrayList<>();
+        for (String disk : furtherDisks(server)) {
+            Shell.run(file(server.name()), "mkdir -p data " + disk + "; touch data/LOCK " + disk + "/LOCK; sync -f .");
+            entries.add(disk
+                    + (entries.size() % 2 == 0 ? "=hdd:" : "=ssd:")
+                    + file(server.name()).resolve(disk));
+        }
+        if (!entries.isEmpty()) {
+            configure(server, "disks", String.join(",", entries));
+            configure(server, "chunks", String.valueOf(!shape.separatesMetadata()));
+        }
+    }
 
-/** Makes a further disk look unmounted until {@link #mend}. */
-void failDisk(Server server, String disk) {
-Path path = file(server.name()).resolve(disk);
-if (failedDisks.add(path)) { Shell.run(directory, "mv " + path + " " + path + ".away; sync -f " + path + ".away"); }
-}
+    /** Makes a further disk look unmounted until {@link #mend}. */
+    void failDisk(Server server, String disk) {
+        Path path = file(server.name()).resolve(disk);
+        if (failedDisks.add(path)) {
+            Shell.run(directory, "mv " + path + " " + path + ".away; sync -f " + path + ".away");
+        }
+    }
 
     /** Changes a setting for the next start of a server. */
     void configure(Server server, String key, String value) {
@@ -326,8 +339,10 @@ if (failedDisks.add(path)) { Shell.run(directory, "mv " + path + " " + path + ".
 
     /** Ends all faults. */
     void mend() {
-// This fails if a server has written to the place of a missing disk.
-failedDisks.forEach(path -> Shell.run(directory, "d=" + path + "; if [ -e $d.away ]; then mv -T $d.away $d; sync -f $d; fi")); failedDisks.clear();
+        // This fails if a server has written to the place of a missing disk.
+        failedDisks.forEach(path ->
+                Shell.run(directory, "d=" + path + "; if [ -e $d.away ]; then mv -T $d.away $d; sync -f $d; fi"));
+        failedDisks.clear();
         hosts.forEach(host -> host.faults().mend());
     }
 

@@ -45,11 +45,16 @@ final class SystemHealth {
                     members,
                     member -> Admin.text(member, "health").equals("healthy")
                             && Admin.text(member, "replica").equals("running"));
-            Set<String> healthyNames = members.stream().filter(member -> member.has("name") && Admin.text(member, "health").equals("healthy")).map(member -> Admin.text(member, "name")).collect(Collectors.toSet());
-Set<String> leaders =
+            Set<String> healthyNames = members.stream()
+                    .filter(member ->
+                            member.has("name") && Admin.text(member, "health").equals("healthy"))
+                    .map(member -> Admin.text(member, "name"))
+                    .collect(Collectors.toSet());
+            Set<String> leaders =
                     addresses(members, member -> member.get("leads").getAsBoolean());
             return site.running().stream()
-                    .filter(server -> !healthy.contains(server.address()) || !healthyNames.containsAll(site.furtherDisks(server))
+                    .filter(server -> !healthy.contains(server.address())
+                            || !healthyNames.containsAll(site.furtherDisks(server))
                             || site.group(server.group()).stream()
                                     .noneMatch(member -> leaders.contains(member.address())))
                     .map(Site.Server::name)

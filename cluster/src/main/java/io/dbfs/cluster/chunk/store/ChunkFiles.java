@@ -1,6 +1,7 @@
 package io.dbfs.cluster.chunk.store;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -18,6 +19,11 @@ record ChunkFiles(Path root) {
     private static final int IDS_PER_FOLDER_BITS = 12;
     private static final int FOLDER_DIGITS = 13;
     private static final String UNSEALED_SUFFIX = ".new";
+
+    /** Returns false if the data directory around the store has disappeared as well. */
+    boolean isMounted() {
+        return Files.isDirectory(root) || Files.exists(root.resolveSibling(DataDirectory.LOCK_FILE));
+    }
 
     Path folder(ChunkId id) {
         return root.resolve(HexFormat.of().toHexDigits(id.value() >>> IDS_PER_FOLDER_BITS, FOLDER_DIGITS));

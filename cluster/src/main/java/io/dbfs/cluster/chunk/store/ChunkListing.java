@@ -27,11 +27,11 @@ record ChunkListing(ChunkFiles files) {
                 }
             }
         } catch (IOException e) {
-            throw DiskErrors.of("scan of " + files.root(), e);
+            throw DiskErrors.of(files, "scan of " + files.root(), e);
         }
     }
 
-    private static void visit(ChunkFiles.Sealed chunk, Consumer<ChunkEntry> visitor) {
+    private void visit(ChunkFiles.Sealed chunk, Consumer<ChunkEntry> visitor) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(chunk.path(), BasicFileAttributes.class);
             chunk.lengthInFileOf(attributes.size())
@@ -40,7 +40,7 @@ record ChunkListing(ChunkFiles files) {
         } catch (NoSuchFileException e) {
             LOG.trace("chunk {} was deleted during a scan", chunk.id());
         } catch (IOException e) {
-            throw DiskErrors.of("scan of chunk " + chunk.id(), e);
+            throw DiskErrors.of(files, "scan of chunk " + chunk.id(), e);
         }
     }
 
@@ -64,7 +64,7 @@ record ChunkListing(ChunkFiles files) {
             }
             return List.of();
         } catch (IOException e) {
-            throw DiskErrors.of("scan of " + files.root(), e);
+            throw DiskErrors.of(files, "scan of " + files.root(), e);
         }
     }
 

@@ -136,7 +136,7 @@ final class ChunkRecovery implements AutoCloseable {
                 }
                 throw e;
             } catch (IOException e) {
-                throw DiskErrors.of("verification of chunk " + id, e);
+                throw DiskErrors.of(files, "verification of chunk " + id, e);
             }
         }
     }
@@ -152,7 +152,7 @@ final class ChunkRecovery implements AutoCloseable {
                 try {
                     found.accept(folders.recover(folder, lastChange));
                 } catch (IOException e) {
-                    throw DiskErrors.of("recovery of " + folder, e);
+                    throw DiskErrors.of(files, "recovery of " + folder, e);
                 }
                 pending.remove(folder);
             }

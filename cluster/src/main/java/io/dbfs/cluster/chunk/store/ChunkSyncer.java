@@ -67,13 +67,17 @@ final class ChunkSyncer implements AutoCloseable {
         Path folder = files.folder(id);
         if (!Files.isDirectory(folder) || newFolders.contains(folder)) {
             newFolders.add(folder);
+            if (Files.notExists(files.root()) && files.isMounted()) {
+                createFolder(files.root());
+                DurableFiles.sync(files.root().resolve(".."));
+            }
             createFolder(folder);
             DurableFiles.sync(files.root());
             newFolders.remove(folder);
         }
     }
 
-    /** Never creates the store's own directory, which is missing if its disk has been unmounted. */
+    /** Never creates parent directories, which are missing if the disk has been unmounted. */
     private static void createFolder(Path folder) throws IOException {
         try {
             Files.createDirectory(folder);

@@ -10,8 +10,10 @@ import java.nio.file.NoSuchFileException;
 final class DiskErrors {
     private DiskErrors() {}
 
-    static FsException of(String operation, IOException failure) {
-        return new FsException(errno(failure), operation + ": " + failure, failure);
+    /** A disk that has disappeared may return with its chunks, so it must look unreachable and not empty. */
+    static FsException of(ChunkFiles files, String operation, IOException failure) {
+        return new FsException(
+                files.isMounted() ? errno(failure) : Errno.ENOTCONN, operation + ": " + failure, failure);
     }
 
     private static Errno errno(IOException failure) {

@@ -115,7 +115,7 @@ public final class FileChunkStore implements ChunkStore {
             long left = usableFreeBytes();
             if (left < promisedBytes.get()) {
                 throw new FsException(
-                        Errno.ENOSPC,
+                        files.isMounted() ? Errno.ENOSPC : Errno.ENOTCONN,
                         "chunk " + id + ": " + left + " bytes are left (expected: " + promisedBytes.get()
                                 + " for chunks being written)");
             }
@@ -123,7 +123,7 @@ public final class FileChunkStore implements ChunkStore {
             return new FileWritableChunk(files, id, current, options.directIo(), promise);
         } catch (IOException e) {
             promise.dropped();
-            throw DiskErrors.of("create of chunk " + id, e);
+            throw DiskErrors.of(files, "create of chunk " + id, e);
         } catch (FsException e) {
             promise.dropped();
             throw e;
@@ -148,7 +148,7 @@ public final class FileChunkStore implements ChunkStore {
         try {
             return open.range(id, offset, bytes);
         } catch (IOException e) {
-            throw DiskErrors.of("open of chunk " + id, e);
+            throw DiskErrors.of(files, "open of chunk " + id, e);
         }
     }
 
@@ -157,7 +157,7 @@ public final class FileChunkStore implements ChunkStore {
         try {
             return Optional.of(open.file(id, options.directIo()));
         } catch (IOException e) {
-            throw DiskErrors.of("open of chunk " + id, e);
+            throw DiskErrors.of(files, "open of chunk " + id, e);
         }
     }
 
@@ -168,7 +168,7 @@ public final class FileChunkStore implements ChunkStore {
         try {
             return open.read(id, target, reading);
         } catch (IOException e) {
-            throw DiskErrors.of("read of chunk " + id, e);
+            throw DiskErrors.of(files, "read of chunk " + id, e);
         }
     }
 
@@ -179,7 +179,7 @@ public final class FileChunkStore implements ChunkStore {
             return chunk.lengthInFileOf(Files.size(chunk.path()))
                     .orElseThrow(() -> new FsException(Errno.EIO, "chunk " + id + " is torn"));
         } catch (IOException e) {
-            throw DiskErrors.of("size of chunk " + id, e);
+            throw DiskErrors.of(files, "size of chunk " + id, e);
         }
     }
 
@@ -197,7 +197,8 @@ public final class FileChunkStore implements ChunkStore {
         }
         return Files.exists(files.find(id).path())
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(new FsException(Errno.ENOENT, "chunk " + id + " is not stored here"));
+                : CompletableFuture.failedFuture(new FsException(
+                        files.isMounted() ? Errno.ENOENT : Errno.ENOTCONN, "chunk " + id + " is not stored here"));
     }
 
     @Override
@@ -210,10 +211,11 @@ public final class FileChunkStore implements ChunkStore {
             chunks.decrementAndGet();
             bytes.addAndGet(-chunk.lengthInFileOf(size).orElse(0));
             return true;
-        } catch (NoSuchFileException e) {
-            return false;
         } catch (IOException e) {
-            throw DiskErrors.of("delete of chunk " + id, e);
+            if (e instanceof NoSuchFileException && files.isMounted()) {
+                return false;
+            }
+            throw DiskErrors.of(files, "delete of chunk " + id, e);
         } finally {
             syncer.forget(id);
             open.invalidate(id);
@@ -236,7 +238,7 @@ public final class FileChunkStore implements ChunkStore {
         try {
             return WholeChunkReader.verify(files.find(id), pace);
         } catch (IOException e) {
-            throw DiskErrors.of("verification of chunk " + id, e);
+            throw DiskErrors.of(files, "verification of chunk " + id, e);
         }
     }
 

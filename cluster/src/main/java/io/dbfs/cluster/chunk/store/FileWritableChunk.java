@@ -53,7 +53,7 @@ final class FileWritableChunk implements WritableChunk {
         try {
             file.append(bytes);
         } catch (IOException e) {
-            throw DiskErrors.of("write of chunk " + id, e);
+            throw DiskErrors.of(files, "write of chunk " + id, e);
         }
         int before = format.checksums(length);
         if (before + sums.length > checksums.length) {
@@ -97,7 +97,7 @@ final class FileWritableChunk implements WritableChunk {
             file.append(new ChunkTrailer(format, id, length, table).encode());
             progress.seal(id, length, file.release());
         } catch (IOException e) {
-            throw DiskErrors.of("seal of chunk " + id, e);
+            throw DiskErrors.of(files, "seal of chunk " + id, e);
         }
         ended = true;
     }

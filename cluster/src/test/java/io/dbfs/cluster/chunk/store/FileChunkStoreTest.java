@@ -336,4 +336,33 @@ class FileChunkStoreTest extends ChunkStoreContract {
             file.write(ByteBuffer.wrap(bytes), position);
         }
     }
+
+    @Test
+    void aDiskThatHasDisappearedIsUnreachableAndNotEmpty() throws IOException {
+        Path disk = root.resolve("disk");
+        try (FileChunkStore other = FileChunkStore.open(ChunkStoreOptions.of(disk.resolve("chunks"), 0))) {
+            ChunkBytes.write(other, ID, new byte[BLOCK]);
+            other.sync(List.of(ID)).join();
+            Files.move(disk, root.resolve("away"));
+
+            assertErrno(Errno.ENOTCONN, () -> ChunkBytes.read(other, ID, 0, BLOCK));
+            assertErrno(Errno.ENOTCONN, () -> other.verify(ID, bytes -> {}));
+            assertErrno(Errno.ENOTCONN, () -> other.delete(ID));
+            assertErrno(Errno.ENOTCONN, () -> other.create(new ChunkId(8)));
+            assertFalse(Files.exists(disk));
+        }
+    }
+
+    @Test
+    void aFailedSyncIsReportedEvenIfItsChunkCannotBeDeleted() throws IOException {
+        FileChannel closed = FileChannel.open(Files.createFile(root.resolve("file")));
+        closed.close();
+        ChunkSyncer syncer = new ChunkSyncer(new ChunkFiles(root), 1, 1, id -> {
+            throw new FsException(Errno.EIO, "read-only filesystem");
+        });
+        try (syncer) {
+            syncer.add(ID, closed);
+        }
+        assertTrue(syncer.durable(ID).orElseThrow().isCompletedExceptionally());
+    }
 }
