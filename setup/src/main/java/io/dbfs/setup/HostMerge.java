@@ -12,6 +12,7 @@ import io.dbfs.common.DurableFiles;
 import io.dbfs.common.config.Schema;
 import io.dbfs.host.Launcher;
 import io.dbfs.host.Stopper;
+import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -82,12 +83,13 @@ public record HostMerge(Path config, boolean force, PrintWriter out) {
         try (AdminClient admin = first.connect()) {
             if (!force
                     && first.cluster(admin).getNodesList().stream()
+                                    .filter(other -> other.getHealth() == Health.HEALTHY)
                                     .map(NodeStatus::getHost)
                                     .distinct()
                                     .count()
                             == 1) {
                 throw CommandFailure.failed(
-                        "the cluster has a single host, so a merge would leave one replica of its metadata; add a host first, or use --force");
+                        "the cluster has a single running host, so a merge would leave one replica of its metadata; start or add another host first, or use --force");
             }
             retire(
                     admin,

@@ -126,15 +126,15 @@ public final class PlacementPool {
         }
     }
 
-    /** Takes a placement without waiting for space or for other threads. Fails like a request, or with ENOSPC. */
+    /**
+     * Requests a placement for a pack, which may belong on other disks than the pooled ones. Does not wait for space or for other
+     * threads, and fails like a request, or with ENOSPC.
+     */
     ChunkPlacement takeWithin(int bytes, Duration limit) {
         Set<NodeId> avoided;
         lock.lock();
         try {
-            ChunkPlacement found = poll(bytes, Set.of());
-            if (found != null) {
-                return found;
-            }
+
             long now = nanoTime.getAsLong();
             avoidedUntil.values().removeIf(until -> until - now <= 0);
             avoided = Set.copyOf(avoidedUntil.keySet());

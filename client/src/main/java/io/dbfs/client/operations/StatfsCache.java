@@ -40,8 +40,13 @@ public final class StatfsCache {
     /** Returns the statistics for files with this policy. */
     public Statistics get(StoragePolicy policy) {
         FilesystemUsage whole = usage();
-        FilesystemUsage usage = whole.byDiskClass().getOrDefault(policy.finalClass(), whole);
-        int replicas = policy.replicas();
+        Statistics ofClass =
+                statistics(whole.byDiskClass().getOrDefault(policy.finalClass(), whole), policy.replicas());
+        // Writes overflow to the other class, so programs must not conclude that they would fail.
+        return ofClass.freeBytes() > 0 ? ofClass : statistics(whole, policy.replicas());
+    }
+
+    private static Statistics statistics(FilesystemUsage usage, int replicas) {
         List<Long> byReplicas = usage.freeBytesByReplicas();
         long free = replicas == 0 || replicas > byReplicas.size() ? usage.freeBytes() : byReplicas.get(replicas - 1);
         return new Statistics(usage.totalBytes() - usage.freeBytes() + free, free, usage.inodes());

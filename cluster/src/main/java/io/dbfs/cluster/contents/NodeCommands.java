@@ -126,7 +126,9 @@ final class NodeCommands {
                     "node " + request.getName() + " claims to be n" + request.getNodeId() + " (expected: n" + existingId
                             + ")");
         }
-        if (existing == null || request.getNodeId() != 0) {
+        if (existing == null
+                || request.getNodeId() != 0
+                || (existing.getRetiring() && request.getRaftAddress().isEmpty())) {
             return;
         }
         boolean isFurtherDisk = existing.getRaftAddress().isEmpty();

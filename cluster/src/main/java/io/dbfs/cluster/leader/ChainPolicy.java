@@ -37,9 +37,13 @@ final class ChainPolicy {
     }
 
     private List<Candidate> preferred(List<Candidate> from) {
-        List<Candidate> suitable =
-                from.stream().filter(candidate -> candidate.suits(wanted)).toList();
-        return suitable.isEmpty() ? from : suitable;
+        int best = from.stream()
+                .mapToInt(candidate -> candidate.preference(wanted))
+                .max()
+                .orElse(0);
+        return from.stream()
+                .filter(candidate -> candidate.preference(wanted) == best)
+                .toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
@@ -29,6 +30,7 @@ import io.dbfs.proto.NodeState;
 import io.dbfs.proto.StoppingReply;
 import io.dbfs.proto.StoppingRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Removes nodes, records planned stops, and lists nodes. No method blocks. */
@@ -98,7 +100,9 @@ final class NodeAdmission {
     private NodeRecord requireSpare(int id) {
         NodeRecord node = require(id);
         if (node.getState() != NodeState.LEAVING) {
-            RemovalPolicy.check(removal(node));
+            RemovalPolicy.Removal removal = removal(node);
+            RemovalPolicy.check(removal);
+            RemovalPolicy.checkMetadata(removal, nodes.peers());
         }
         return node;
     }
@@ -135,15 +139,26 @@ final class NodeAdmission {
     /** Refuses a further disk of a process until the replica that it may have had has left the Raft group. */
     void admitFurtherDisk(JoinRequest request) {
         requireFurtherDisks();
-        boolean isKnown = request.getClusterUuid()
-                        .equals(group.readNow(ContentsView::cluster).getClusterUuid())
-                && nodes.record(request.getNodeId())
-                        .filter(node -> node.getName().equals(request.getName()))
-                        .isPresent();
-        if (isKnown && !retire(request.getNodeId())) {
+        Optional<NodeRecord> known = nodes.records().stream()
+                .filter(node -> isSameDisk(node, request))
+                .findFirst();
+        if (known.isPresent() && !retire(known.get().getNodeId())) {
             throw new FsException(
                     Errno.EAGAIN, "the replica of node " + request.getName() + " has not left the Raft group yet");
         }
+    }
+
+    /** A disk has no node ID after a restore, and the backup may list the process that it had before a merge. */
+    private boolean isSameDisk(NodeRecord node, JoinRequest request) {
+        if (!node.getName().equals(request.getName())) {
+            return false;
+        }
+        return request.getNodeId() == 0
+                ? FailureDomain.of(node).host().equals(request.getHost())
+                        && nodes.health(node.getNodeId()) != Health.HEALTHY
+                : request.getNodeId() == node.getNodeId()
+                        && request.getClusterUuid()
+                                .equals(group.readNow(ContentsView::cluster).getClusterUuid());
     }
 
     private void requireFurtherDisks() {

@@ -30,7 +30,16 @@ public record Candidate(
 
     /** Whether chunks that belong on a class should go to this node. */
     public boolean suits(DiskClass wanted) {
-        return wanted == WantedClass.ANY || (wanted == diskClass && freeBytes > storedBytes / FULL_RATIO);
+        return hasHeadroom() && (wanted == WantedClass.ANY || wanted == diskClass);
+    }
+
+    public boolean hasHeadroom() {
+        return freeBytes > storedBytes / FULL_RATIO;
+    }
+
+    /** Ranks the node for a chunk of a class. A nearly full disk comes last, even after the disks of another class. */
+    public int preference(DiskClass wanted) {
+        return (hasHeadroom() ? 1 : 0) + (suits(wanted) ? 1 : 0);
     }
 
     public NodeAddress toAddress() {

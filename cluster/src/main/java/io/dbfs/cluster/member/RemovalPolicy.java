@@ -70,6 +70,23 @@ public final class RemovalPolicy {
     }
 
     /**
+     * Refuses a removal that would leave replicated chunks with a single replica of their metadata.
+     *
+     * @param processes the nodes that can hold the metadata
+     */
+    public static void checkMetadata(Removal removal, List<VoterPolicy.Peer> processes) {
+        long left = processes.stream()
+                .filter(peer -> !peer.equals(removal.self()) && !peer.departing())
+                .count();
+        if (processes.contains(removal.self()) && left < Math.min(2, removal.copies())) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    "node " + removal.name()
+                            + " is needed: without it, the metadata is not replicated (expected: add a host first)");
+        }
+    }
+
+    /**
      * Refuses a removal that would lose quorum.
      *
      * @throws FsException EBUSY, with the reason and the remedy

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /** Detects a disk that is unmounted, rejects writes or hangs. One thread runs the checks, and any thread may ask for the result. */
 final class DiskProbe {
     private static final String FILE = "PROBE";
+    private static final String NOT_RESPONDING = "the disk is not responding";
     private static final int CHECKS_PER_WRITE = 5;
 
     /** These errors do not indicate a failed disk. The JDK reports them only by the operating system's message. */
@@ -46,10 +47,12 @@ final class DiskProbe {
 
     /** Returns why the disk is out of service, if it is. Does not access the disk. */
     Optional<String> fault() {
+        return isOverdue() ? Optional.of(NOT_RESPONDING) : failure;
+    }
+
+    private boolean isOverdue() {
         OptionalLong since = runningSince;
-        return since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > timeout.toNanos()
-                ? Optional.of("the disk is not responding")
-                : failure;
+        return since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > timeout.toNanos();
     }
 
     boolean inService() {
@@ -72,11 +75,14 @@ final class DiskProbe {
         failure = Optional.empty();
     }
 
-    /** Runs an access that a working disk completes quickly. */
+    /** Runs an access that a working disk completes quickly. One that completes too late counts as a failure. */
     void watch(Access access) throws IOException {
         runningSince = OptionalLong.of(nanoTime.getAsLong());
         try {
             access.run();
+            if (isOverdue()) {
+                throw new IOException(NOT_RESPONDING);
+            }
         } catch (IOException e) {
             fail(describe(e));
             throw e;

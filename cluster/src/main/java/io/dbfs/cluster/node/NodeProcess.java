@@ -83,7 +83,10 @@ final class NodeProcess implements AutoCloseable {
         threads = new NodeThreads(parts.self().name());
         channels = new Channels(parts.wire().security());
         contact = new ClusterContact(
-                parts.first().map(disk -> disk.identity().get().clusterUuid()).orElse(""));
+                parts.first().map(disk -> disk.identity().get().clusterUuid()).orElse(""),
+                parts.further()
+                        .filter(setup -> parts.first().isPresent())
+                        .map(setup -> setup.process().dataDirectory()));
         further = new FurtherDisks(parts.further());
         ServedDisks served = new ServedDisks();
         ScrubService scrubs = new ScrubService(served, InstantSource.system());
@@ -275,7 +278,7 @@ final class NodeProcess implements AutoCloseable {
         services.add(new ChunkControlService(served).bindService());
         services.add(scrubs.bindService());
         services.add(parts.group()
-                .map(group -> new PromotionService(parts.self(), further, group, channels).bindService())
+                .map(group -> new PromotionService(parts.self(), further, contact, group, channels).bindService())
                 .orElseGet(() -> PromotionService.withoutReplica(parts.self(), further)));
         leader.ifPresent(present -> services.addAll(present.services()));
         services.addAll(parts.hostedServices().services());

@@ -374,6 +374,8 @@ public final class NodeServer implements AutoCloseable {
 
     private static long usableBytes(DataDirectory directory) {
         try {
+            // This precedes every attempt to open the replica, which must not be created underneath an unmounted disk.
+            DataDirectory.requireMounted(directory.path());
             return DiskSpace.of(directory.path()).usableBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -46,6 +46,7 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
     private final ReplicatedGroup group;
     private final Channels channels;
     private final FurtherDisks disks;
+    private final ClusterContact contact;
     private final Replies replies =
             new Replies(leader -> "", (operation, cause) -> operation + " failed; see the log of the node");
 
@@ -66,7 +67,13 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
                 .addAllDisks(disks.configured().stream().map(DiskConfig::name).toList());
     }
 
-    PromotionService(NodeDescription self, FurtherDisks disks, ReplicatedGroup group, Channels channels) {
+    PromotionService(
+            NodeDescription self,
+            FurtherDisks disks,
+            ClusterContact contact,
+            ReplicatedGroup group,
+            Channels channels) {
+        this.contact = contact;
         this.disks = disks;
         this.self = self;
         this.contents = new ContentsGroup(group);
@@ -96,7 +103,7 @@ final class PromotionService extends NodePromotionGrpc.NodePromotionImplBase {
         Survivor.Builder survivor = names(self, disks)
                 .setRaftAddress(self.address().raft())
                 .setHasLeader(!group.leadership().leaderRaftAddress().isEmpty());
-        if (group.health().state() == ReplicaHealth.State.RUNNING) {
+        if (group.health().state() == ReplicaHealth.State.RUNNING && !contact.isOutdated()) {
             ReplicatedGroup.LogEnd end = group.logEnd();
             survivor.setLastTerm(end.term()).setLastIndex(end.index());
         }

@@ -52,7 +52,7 @@ public final class CopyPlanner {
     private final MigrationScan migrations = new MigrationScan();
 
     /** The disk class of a chunk, as of the last scan. */
-    private Function<ChunkRecord, DiskClass> wantedClass = chunk -> WantedClass.ANY;
+    private volatile Function<ChunkRecord, DiskClass> wantedClass = chunk -> WantedClass.ANY;
 
     /** Copies in progress, by chunk. Bounded by the nodes' idle workers. */
     private final Map<ChunkId, Copying> inProgress = new HashMap<>();
@@ -107,7 +107,8 @@ public final class CopyPlanner {
                         idle,
                         tasks,
                         visitor -> view.misplaced(misplacedAfter, visitor),
-                        (taker, record) -> takesMisplaced(targets, taker, record));
+                        (taker, record) ->
+                                takesMisplaced(targets, taker, record) && isPreferred(targets, taker, record));
             }
             if (tasks.size() < limit) {
                 growingAfter = planListed(
@@ -180,8 +181,8 @@ public final class CopyPlanner {
         rebalance.plan(view, levels, node, limit, (chunk, from) -> planMove(view, chunk, from, node, targets, tasks));
     }
 
-    /** Continues the search for chunks on the wrong disk class. It is called once per second. */
-    public synchronized void scanClasses(ContentsView view, Instant now) {
+    /** Continues the search for chunks on the wrong disk class. One thread calls it every second, without blocking heartbeats. */
+    public void scanClasses(ContentsView view, Instant now) {
         List<Candidate> candidates = nodes.candidatesAsReported();
         if (!nodes.records().stream()
                 .filter(node -> !node.getDisk().getMetadataOnly())
@@ -241,24 +242,25 @@ public final class CopyPlanner {
         return onWrongClass(record).filter(from -> mayMove(record, from, to)).findFirst();
     }
 
-    /** An endangered chunk goes to any class, but a nearly full disk still leaves it to one of the right class. */
+    /** An endangered chunk goes to any class, but a nearly full disk still leaves it to another one. */
     private boolean mayRepair(ContentsView view, ChunkId chunk, ChunkRecord record, int node, CopyTargets targets) {
         return isPreferred(targets, node, record)
                 || (isEndangered(record) && targets.hasHeadroom(node))
-                || takers(targets, record).anyMatch(other -> view.drops(other, chunk));
+                || targets.ofClass(WantedClass.ANY, record.getReplicasList(), length(record))
+                        .anyMatch(other -> view.drops(other.nodeId(), chunk));
     }
 
     private boolean isPreferred(CopyTargets targets, int node, ChunkRecord record) {
-        return !targets.leavesToClass(
+        return !targets.leavesToPreferred(
                 node, wantedClass.apply(record), record.getReplicasList(), domains(record), length(record));
     }
 
-    synchronized MigrationScan.Backlog migrations() {
+    MigrationScan.Backlog migrations() {
         return migrations.backlog();
     }
 
     /** Returns the number of chunks that cannot move to the disk class of their policy. */
-    public synchronized long overflowed() {
+    public long overflowed() {
         return migrations.overflowed();
     }
 

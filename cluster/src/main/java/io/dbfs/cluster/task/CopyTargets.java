@@ -3,6 +3,7 @@ package io.dbfs.cluster.task;
 import io.dbfs.cluster.contents.state.DomainCount;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
+import io.dbfs.cluster.member.WantedClass;
 import io.dbfs.proto.DiskClass;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +51,13 @@ final class CopyTargets {
         return candidate(node).filter(own -> own.freeBytes() >= bytes).isPresent();
     }
 
-    /** Whether a node should leave a missing replica to one of the wanted class that is as far from the other replicas. */
-    boolean leavesToClass(int node, DiskClass wanted, List<Integer> holders, List<FailureDomain> domains, long bytes) {
+    /** Whether a node should leave a missing replica to a preferred one that is as far from the other replicas. */
+    boolean leavesToPreferred(
+            int node, DiskClass wanted, List<Integer> holders, List<FailureDomain> domains, long bytes) {
         return candidate(node)
                 .filter(own -> !own.suits(wanted))
-                .filter(own -> ofClass(wanted, holders, bytes)
+                .filter(own -> ofClass(WantedClass.ANY, holders, bytes)
+                        .filter(other -> other.preference(wanted) > own.preference(wanted))
                         .anyMatch(other ->
                                 other.domain().distance(domains) >= own.domain().distance(domains)))
                 .isPresent();
@@ -68,7 +71,7 @@ final class CopyTargets {
     }
 
     boolean hasHeadroom(int node) {
-        return candidate(node).filter(own -> own.suits(own.diskClass())).isPresent();
+        return candidate(node).filter(Candidate::hasHeadroom).isPresent();
     }
 
     private Optional<Candidate> candidate(int node) {

@@ -7,12 +7,13 @@ import io.dbfs.proto.ChunkRecord;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
  * Finds the chunks that have a replica on the wrong disk class. Chunks age without any command, so the records are scanned repeatedly,
- * and a new leader needs no stored state. Guarded by its owner's lock.
+ * and a new leader needs no stored state. Thread-safe, and no lock is held while records are read.
  */
 final class MigrationScan {
     private static final int SCAN_PER_TICK = 5000;
@@ -46,32 +47,57 @@ final class MigrationScan {
 
     /** Scans the next chunks. It is called once per second. */
     void tick(ContentsView view, Function<ChunkRecord, Need> needs) {
+        for (ChunkId chunk : beginTick()) {
+            if (view.chunk(chunk).map(needs).orElse(Need.NOTHING) != Need.MOVE) {
+                postpone(chunk);
+            }
+        }
+        nextPosition().ifPresent(start -> {
+            int[] left = {SCAN_PER_TICK};
+            boolean[] isAtEnd = {true};
+            view.chunkRecords(start, (chunk, record) -> {
+                isAtEnd[0] = add(chunk, needs.apply(record)) && --left[0] > 0;
+                return isAtEnd[0];
+            });
+            if (isAtEnd[0]) {
+                endPass();
+            }
+        });
+    }
+
+    private synchronized List<ChunkId> beginTick() {
         justMoved.clear();
-        queued.removeIf(chunk -> view.chunk(chunk).map(needs).orElse(Need.NOTHING) != Need.MOVE);
+        return List.copyOf(queued);
+    }
+
+    /** Returns the chunk after which this tick continues, unless the scan is paused. */
+    private synchronized OptionalLong nextPosition() {
         if (--pauseTicks > 0 || queued.size() >= QUEUED_MAX) {
-            return;
+            return OptionalLong.empty();
         }
         passTicks++;
-        int[] left = {SCAN_PER_TICK};
-        view.chunkRecords(after, (chunk, record) -> {
-            after = chunk.value();
-            Need need = needs.apply(record);
-            if (need == Need.MOVE) {
-                queued.add(chunk);
-            } else if (need == Need.SPACE) {
-                overflowedInPass++;
-            }
-            return --left[0] > 0 && queued.size() < QUEUED_MAX;
-        });
-        if (left[0] > 0 && queued.size() < QUEUED_MAX) {
-            overflowed = overflowedInPass;
-            pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * PAUSE_FACTOR);
-            restart();
+        return OptionalLong.of(after);
+    }
+
+    /** Returns whether the queue has room for more. */
+    private synchronized boolean add(ChunkId chunk, Need need) {
+        after = chunk.value();
+        if (need == Need.MOVE) {
+            queued.add(chunk);
+        } else if (need == Need.SPACE) {
+            overflowedInPass++;
         }
+        return queued.size() < QUEUED_MAX;
+    }
+
+    private synchronized void endPass() {
+        overflowed = overflowedInPass;
+        pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * PAUSE_FACTOR);
+        restart();
     }
 
     /** Returns some queued chunks, and different ones in the next call. */
-    List<ChunkId> next() {
+    synchronized List<ChunkId> next() {
         List<ChunkId> offered = queued.stream()
                 .filter(chunk -> !justMoved.contains(chunk))
                 .limit(OFFERED_MAX)
@@ -81,25 +107,25 @@ final class MigrationScan {
         return offered;
     }
 
-    void finished(ChunkId chunk) {
+    synchronized void finished(ChunkId chunk) {
         if (queued.contains(chunk)) {
             justMoved.add(chunk);
         }
     }
 
     /** Leaves a chunk to the next pass, so that failing moves cannot fill the queue. */
-    void postpone(ChunkId chunk) {
+    synchronized void postpone(ChunkId chunk) {
         queued.remove(chunk);
     }
 
     /** The chunks that wait or are moving, and whether the scan may find more. */
     record Backlog(Set<ChunkId> chunks, boolean isPartial) {}
 
-    Backlog backlog() {
+    synchronized Backlog backlog() {
         return new Backlog(Set.copyOf(queued), after != 0);
     }
 
-    long overflowed() {
+    synchronized long overflowed() {
         return Math.max(overflowed, overflowedInPass);
     }
 
@@ -109,7 +135,7 @@ final class MigrationScan {
         overflowedInPass = 0;
     }
 
-    void clear() {
+    synchronized void clear() {
         restart();
         queued.clear();
         pauseTicks = 0;

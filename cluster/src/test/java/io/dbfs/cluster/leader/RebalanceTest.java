@@ -1,6 +1,7 @@
 package io.dbfs.cluster.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.Machine;
@@ -217,6 +218,20 @@ class RebalanceTest {
         assertTrue(run(50) >= 20);
         assertEquals(List.of(60, 60, 0, 0), stored());
         assertEquals(0, planner.overflowed());
+    }
+
+    @Test
+    void aRepairDoesNotFillASmallDiskWhileOthersHaveRoom() {
+        disk(1).capacity = 45;
+        useTwoClasses(DiskPolicy.newBuilder());
+        disk(2).capacity = 45;
+        disk(4).capacity = 1_000_000;
+        assertEquals(0, run(5));
+
+        damaged = 2;
+        machine.run(LeaderCommands.replicas(3, List.of(), List.of(damaged), List.of()));
+        assertEquals(1, run(5));
+        assertFalse(disk(1).stored.contains(damaged));
     }
 
     private void useTwoClasses(DiskPolicy.Builder policy) {

@@ -62,6 +62,14 @@ class RemovalPolicyTest {
                 removal(true, 0, 0, 2, List.of(A, C_DEAD, new Peer("d:1", FailureDomain.ofHost("d"), LIVE)), B)));
     }
 
+    @Test
+    void furtherDisksDoNotCountAsReplicasOfTheMetadata() {
+        Removal removal = removal(true, 0, 0, 8, List.of(A, B), B);
+        assertThrows(FsException.class, () -> RemovalPolicy.checkMetadata(removal, List.of(A, B, C_DEAD)));
+        assertDoesNotThrow(() -> RemovalPolicy.checkMetadata(removal, List.of(A, B, C)));
+        assertDoesNotThrow(() -> RemovalPolicy.checkMetadata(removal, List.of(A, C_DEAD)));
+    }
+
     private static Errno refusal(Removal removal) {
         return assertThrows(FsException.class, () -> RemovalPolicy.check(removal))
                 .errno();

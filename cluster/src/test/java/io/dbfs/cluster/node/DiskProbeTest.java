@@ -2,6 +2,7 @@ package io.dbfs.cluster.node;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,13 +34,15 @@ final class DiskProbeTest {
     }
 
     @Test
-    void aDiskIsOutOfServiceWhileAnAccessHangs() throws IOException {
-        probe.watch(() -> {
-            nanos.set(10);
-            assertTrue(probe.inService());
-            nanos.set(11);
-            assertEquals(Optional.of("the disk is not responding"), probe.fault());
-        });
-        assertTrue(probe.inService());
+    void aDiskIsOutOfServiceWhileAnAccessHangsAndAfterwards() {
+        assertThrows(
+                IOException.class,
+                () -> probe.watch(() -> {
+                    nanos.set(10);
+                    assertTrue(probe.inService());
+                    nanos.set(11);
+                    assertEquals(Optional.of("the disk is not responding"), probe.fault());
+                }));
+        assertFalse(probe.inService());
     }
 }

@@ -7,6 +7,7 @@ import io.dbfs.proto.DiskFault;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,6 +28,15 @@ public final class DiskFaults {
             }
         }
         return lines;
+    }
+
+    /** Returns the path, the device and the host of a node's disk. Nodes of release 0.3 do not report them. */
+    public static Optional<String> location(NodeStatus node) {
+        DiskFacts disk = node.getDisk();
+        String device = disk.getDevice().isEmpty() ? "" : " (" + disk.getDevice() + ")";
+        return disk.getPath().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Quoting.line(disk.getPath() + device + " on " + node.getHost()));
     }
 
     /** A disk that was never opened by its present process has the device that the cluster has recorded. */

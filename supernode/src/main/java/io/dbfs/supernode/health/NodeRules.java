@@ -60,7 +60,7 @@ final class NodeRules {
     private static void check(NodeStatus node, String subject, Instant now, Consumer<Finding> found) {
         if (node.getHealth() == Health.HEALTHY) {
             disk(node, subject, found);
-            storage(node.getStorage(), subject, found);
+            storage(node, subject, found);
         } else if (node.getHealth() != Health.HEALTH_UNSPECIFIED) {
             silent(node, subject, now, found);
         }
@@ -81,15 +81,17 @@ final class NodeRules {
         } else if (node.getStopped()) {
             found.accept(new Finding(HealthCode.NODE_STOPPED, subject, detail));
         } else {
-            HealthCode code = node.getHealth() == Health.DEAD ? HealthCode.NODE_DEAD : HealthCode.NODE_SILENT;
-            found.accept(new Finding(code, subject, detail));
+            found.accept(
+                    node.getHealth() == Health.DEAD
+                            ? new Finding(HealthCode.NODE_DEAD, subject, detail + location(node))
+                            : new Finding(HealthCode.NODE_SILENT, subject, detail));
         }
     }
 
     private static void disk(NodeStatus node, String subject, Consumer<Finding> found) {
         long total = node.getLoad().getDiskTotalBytes();
         String detail = Quantities.describeBytes(node.getUsableFreeBytes()) + " of " + Quantities.describeBytes(total)
-                + " free";
+                + " free" + location(node);
         if (node.getUsableFreeBytes() == 0) {
             found.accept(new Finding(HealthCode.DISK_FULL, subject, detail));
         } else if (node.getUsableFreeBytes() < total / NEARLY_FULL_SHARE) {
@@ -97,10 +99,13 @@ final class NodeRules {
         }
     }
 
-    private static void storage(StorageFigures storage, String subject, Consumer<Finding> found) {
+    private static void storage(NodeStatus node, String subject, Consumer<Finding> found) {
+        StorageFigures storage = node.getStorage();
         if (storage.getSyncMicros() > SYNC_MAX.toNanos() / 1000) {
             found.accept(new Finding(
-                    HealthCode.DISK_SLOW, subject, storage.getSyncMicros() / 1000 + " ms average sync latency"));
+                    HealthCode.DISK_SLOW,
+                    subject,
+                    storage.getSyncMicros() / 1000 + " ms average sync latency" + location(node)));
         }
         if (storage.getScrubOverdueMillis() > 0) {
             found.accept(
@@ -111,8 +116,12 @@ final class NodeRules {
                     HealthCode.DAMAGE_FOUND,
                     subject,
                     storage.getDamagedCopies() + " replicas, " + storage.getDamagedWaiting()
-                            + " of them not yet repaired"));
+                            + " of them not yet repaired" + location(node)));
         }
+    }
+
+    private static String location(NodeStatus node) {
+        return DiskFaults.location(node).map(disk -> "; disk " + disk).orElse("");
     }
 
     private static String time(long millis) {

@@ -3,6 +3,7 @@ package io.dbfs.supernode.health;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -53,6 +54,7 @@ class HealthRulesTest {
     private final List<SlowOperation> slow = new ArrayList<>();
     private final List<RecoveryDirectory> recovered = new ArrayList<>();
     private final List<CertificateRecord> unrenewed = new ArrayList<>();
+    private final Map<HealthCode, String> details = new EnumMap<>(HealthCode.class);
 
     /** Three hosts with a supernode process and a node each, and a mount. */
     private static GetStatusReply.Builder healthy() {
@@ -122,6 +124,7 @@ class HealthRulesTest {
         HealthRules.ALL.forEach(rule -> rule.check(system, finding -> {
             assertFalse(finding.subject().isEmpty() || finding.detail().isEmpty(), finding::toString);
             codes.add(finding.code());
+            details.put(finding.code(), finding.detail());
         }));
         return codes;
     }
@@ -377,6 +380,17 @@ class HealthRulesTest {
                 .setName("a-disk2")
                 .setAddress("a:7510")
                 .setVotes(false);
+    }
+
+    @Test
+    void findingsAboutADiskNameItsPathAndDevice() {
+        node().setHost("a").getDiskBuilder().setPath("/srv/hdd1").setDevice("/dev/sdb");
+        finds(HealthCode.DISK_FULL, () -> node().setUsableFreeBytes(0));
+        node().setHealth(Health.DEAD);
+        assertTrue(find().contains(HealthCode.NODE_DEAD));
+        for (HealthCode code : List.of(HealthCode.DISK_FULL, HealthCode.NODE_DEAD)) {
+            assertTrue(details.getOrDefault(code, "").endsWith("; disk /srv/hdd1 (/dev/sdb) on a"), details::toString);
+        }
     }
 
     @Test
