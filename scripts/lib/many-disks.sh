@@ -18,11 +18,11 @@ reports_missing() { { on a dbfs health || true; } | grep "DISK_FAILED .*: $1 .*n
 add_and_merge_disks() {
   local process
   process=$(storage_process b)
-  attach_disks b hdd5 hdd6
-  run_on b 'dbfs node add /srv/hdd5 /srv/ssd/more; dbfs node add /srv/hdd6 --port 7510'
+  attach_disks b hdd6 hdd7
+  run_on b 'dbfs node add /srv/hdd5 /srv/hdd7 /srv/ssd/more; dbfs node add /srv/hdd6 --port 7510'
   check_files "disks added" b c
   follow merge b
-  await_healthy 3 21
+  await_healthy 3 22
   expect "the storage process of b" "$(storage_process b)" "$process"
   expect "storage units on b" "$(on b systemctl list-units --no-legend --state=active 'dbfs-node@*' | wc -l)" 1
 }
@@ -36,13 +36,13 @@ boot_without_disks() {
   check_files "boot without two disks" a c
   expect "files underneath the missing disks" "$(on b find /srv/hdd2 /srv/hdd5 -mindepth 1 | wc -l)" 0
   run_on b 'mount /srv/hdd2; mount /srv/hdd5'
-  await_healthy 3 21
+  await_healthy 3 22
 }
 
 many_disks() {
   local host init
   power_on_installed a b c
-  for host in a b c; do attach_disks "$host" ssd hdd1 hdd2 hdd3 hdd4; done
+  for host in a b c; do attach_disks "$host" ssd hdd1 hdd2 hdd3 hdd4 hdd5; done
   follow 'init with disks' a
   init=$(block 'init with disks')
   for host in b c; do run_on "$host" "${init/init/join $TOKEN}"; done

@@ -14,30 +14,53 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs a storage process without its data directory, and restarts it within the JVM when that is mounted. Thread-safe. */
+/** Restarts a storage process within the JVM when the data directory that it lacked is mounted or has space again. Thread-safe. */
 final class LateDataDirectory implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long FREE_BYTES_MIN = 16L << 20;
 
+    private final Path data;
+    private final boolean wasMounted;
+    private final CompletableFuture<Void> awaited = new CompletableFuture<>();
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private final List<Consumer<String>> listeners = new ArrayList<>();
-    private Optional<Servers.Server> running;
+    private Optional<Servers.Server> running = Optional.empty();
     private volatile boolean closed;
 
-    private LateDataDirectory(Servers.Server partial) {
-        running = Optional.of(partial);
+    LateDataDirectory(Path data) {
+        this.data = data;
+        wasMounted = isMounted();
     }
 
-    static Servers.Server await(Path data, Servers.Server partial, StartFailures.Start<Servers.Server> complete) {
-        LateDataDirectory late = new LateDataDirectory(partial);
-        DaemonThreads.start("await-data", () -> {
-            while (!late.closed && Polling.pause(POLL_INTERVAL)) {
-                if (Files.exists(data.resolve(DataDirectory.LOCK_FILE))) {
-                    late.restart(complete);
+    private boolean isMounted() {
+        return Files.exists(data.resolve(DataDirectory.LOCK_FILE));
+    }
+
+    /** Notes why the process runs without the directory. Other causes than these two need an administrator. */
+    void unavailable(String cause) {
+        if (!wasMounted || cause.contains("No space left")) {
+            awaited.complete(null);
+        }
+    }
+
+    /** Returns a server that stands for the given one and its successor. */
+    synchronized Servers.Server supervise(Servers.Server first, StartFailures.Start<Servers.Server> complete) {
+        use(first);
+        CompletableFuture<Void> unused = awaited.thenRun(() -> DaemonThreads.start("await-data", () -> {
+            while (!closed && Polling.pause(POLL_INTERVAL)) {
+                if (isMounted() && data.toFile().getUsableSpace() >= FREE_BYTES_MIN) {
+                    restart(complete);
                     return;
                 }
             }
-        });
-        return new Servers.Server(partial.name(), late::listen, late.failed, late);
+        }));
+        return new Servers.Server(first.name(), this::listen, failed, this);
+    }
+
+    private void use(Servers.Server server) {
+        running = Optional.of(server);
+        listeners.forEach(server.status());
+        CompletableFuture<Void> unused = server.failed().thenAccept(failed::complete);
     }
 
     private synchronized void listen(Consumer<String> listener) {
@@ -51,10 +74,7 @@ final class LateDataDirectory implements AutoCloseable {
         }
         try {
             stop();
-            Servers.Server server = complete.run();
-            running = Optional.of(server);
-            listeners.forEach(server.status());
-            CompletableFuture<Void> unused = server.failed().thenAccept(failed::complete);
+            use(complete.run());
         } catch (IOException | RuntimeException e) {
             failed.complete(CommandError.about(e).line());
         }

@@ -175,23 +175,24 @@ public final class Servers {
         String name = "node " + config.self().name() + " at "
                 + config.self().address().api();
         Path data = config.dataDirectory();
-        boolean isMounted = Files.exists(data.resolve(DataDirectory.LOCK_FILE));
-        return orWithoutData(
+        boolean hasDisks = !NodeSettings.disks(file).isEmpty();
+        LateDataDirectory late = new LateDataDirectory(data);
+        Server server = orWithoutData(
                 file,
                 () -> {
-                    if (!NodeSettings.disks(file).isEmpty()) {
+                    if (hasDisks) {
                         DataDirectory.requireMounted(data);
                     }
                     return start(
                             name,
                             new ServerFile(Role.NODE, file),
-                            directory -> runNode(file, config.withDataDirectory(directory), Optional.empty()));
+                            directory -> runNode(file, config.withDataDirectory(directory), Optional.empty(), late));
                 },
                 cause -> {
-                    Running running = runNode(file, config, Optional.of(cause));
-                    Server partial = new Server(name, running.status(), running.failed(), running.handle());
-                    return isMounted ? partial : LateDataDirectory.await(data, partial, () -> node(file));
+                    Running running = runNode(file, config, Optional.of(cause), late);
+                    return new Server(name, running.status(), running.failed(), running.handle());
                 });
+        return late.supervise(server, () -> node(file));
     }
 
     /** Starts a storage process without its data directory. */
@@ -222,7 +223,8 @@ public final class Servers {
                 .anyMatch(disk -> Files.exists(disk.path().resolve(DataDirectory.IDENTITY_FILE)));
     }
 
-    private static Running runNode(Path file, NodeConfig config, Optional<String> dataFault) throws IOException {
+    private static Running runNode(Path file, NodeConfig config, Optional<String> dataFault, LateDataDirectory late)
+            throws IOException {
         ServerSecurity security = new ServerSecurity(NodeSettings.SCHEMA, file);
 
         // It serves files as a gateway, since a node itself may not change names.
@@ -236,8 +238,10 @@ public final class Servers {
                 files.definitions(), files::running, files::useSupernodes, NeighborNodes.of(file, config.self()));
         ConfiguredDisks disks = new ConfiguredDisks(file);
         disks.follow(files::supernodes);
-        Fallback<NodeServer> partial =
-                cause -> NodeServer.startWithoutData(config, hosted, disks, security.open(Role.NODE), cause);
+        Fallback<NodeServer> partial = cause -> {
+            late.unavailable(cause);
+            return NodeServer.startWithoutData(config, hosted, disks, security.open(Role.NODE), cause);
+        };
         NodeServer server = dataFault.isPresent()
                 ? partial.start(dataFault.get())
                 : orWithoutData(

@@ -153,8 +153,12 @@ final class NodeAdmission {
         if (!node.getName().equals(request.getName())) {
             return false;
         }
+        NodeRecord moved = node.toBuilder()
+                .setHost(request.getHost())
+                .setAddress(request.getAddress())
+                .build();
         return request.getNodeId() == 0
-                ? FailureDomain.of(node).host().equals(request.getHost())
+                ? FailureDomain.of(node).equals(FailureDomain.of(moved))
                         && nodes.health(node.getNodeId()) != Health.HEALTHY
                 : request.getNodeId() == node.getNodeId()
                         && request.getClusterUuid()

@@ -2,6 +2,7 @@ package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.chunk.store.ChunkUsage;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.SystemIdentity;
@@ -16,6 +17,8 @@ import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.StoppingRequest;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.support.host.HostStatistics;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -258,6 +261,12 @@ final class StorageNode {
     private void exchange() {
         load = sample();
         ChunkUsage usage = store.usage();
+        if (facts.getChunksOnly()
+                && usage.usableFreeBytes() == 0
+                && Files.notExists(Path.of(facts.getPath(), DataDirectory.LOCK_FILE))) {
+            // The disk has just disappeared. If it were reported as full, writes would fail instead of waiting.
+            return;
+        }
         HeartbeatRequest.Builder builder = HeartbeatRequest.newBuilder()
                 .setClusterUuid(identity.get().clusterUuid())
                 .setNodeId(identity.nodeId())

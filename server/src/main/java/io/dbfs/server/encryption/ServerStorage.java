@@ -81,13 +81,19 @@ public final class ServerStorage implements Closeable {
                     cancelled);
         }
         if (!mark.read().isEmpty() && Conversion.isUnused(data) && !isOnEncryptedDevice()) {
-            if (Files.notExists(data.resolve(DataDirectory.LOCK_FILE)) && custody.hasServed()) {
+            boolean wasMounted = Files.exists(data.resolve(DataDirectory.LOCK_FILE));
+            if (!wasMounted && custody.hasServed()) {
                 throw new DataDirectoryException(data
                         + " is empty, but this server has stored data; mount its disk, or to start without that data, create the empty file "
                         + data.resolve(DataDirectory.LOCK_FILE) + " as the server's user");
             }
             requireSuitable(data);
-            return encrypt(wrappingKey(), DirectoryKeys.getDefaultInstance(), cancelled);
+            byte[] key = wrappingKey();
+            if (wasMounted) {
+                // The request for the key may have taken long.
+                DataDirectory.requireMounted(data);
+            }
+            return encrypt(key, DirectoryKeys.getDefaultInstance(), cancelled);
         }
         return data;
     }

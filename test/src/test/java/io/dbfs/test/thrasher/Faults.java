@@ -141,7 +141,8 @@ final class Faults {
         // A late commit can record a replica that is lost here, which the next audit then counts as missing.
         run.health().expectDamage();
         powerless.addAll(hosts);
-        if (powerless.size() >= site.shape().replicasMin()) {
+        // While other hosts are unreachable or full, the disks of one host can get all replicas of a new chunk.
+        if (powerless.size() * site.shape().disksWithChunks() >= site.shape().replicasMin()) {
             round.record(Round.Event.UNCOMMITTED_LOSS);
         }
         hosts.forEach(host -> host.faults().killAll());

@@ -62,6 +62,10 @@ record Shape(
                 dice.oneIn(2));
     }
 
+    int disksWithChunks() {
+        return Math.max(1, furtherDisks + (separatesMetadata ? 0 : 1));
+    }
+
     Map<String, String> environment() {
         return Map.of(
                 "JDK_JAVA_OPTIONS",

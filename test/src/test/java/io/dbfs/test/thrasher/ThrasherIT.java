@@ -38,7 +38,7 @@ final class ThrasherIT {
 
     @Test
     void aMirrorFailsOverAndBackUnderFaults() throws IOException {
-        run(11, Stream.of(Action.FAILOVER));
+        run(15, Stream.of(Action.FAILOVER));
     }
 
     @Test

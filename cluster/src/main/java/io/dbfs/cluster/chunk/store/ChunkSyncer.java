@@ -166,7 +166,8 @@ final class ChunkSyncer implements AutoCloseable {
             // After a failed force the kernel may have dropped the dirty pages and a second force would succeed.
             LOG.error("sync of chunk {} failed; the replica is discarded", chunk.id(), failure.get());
             discard(chunk);
-            chunk.done().completeExceptionally(new FsException(Errno.EIO, "sync of chunk " + chunk.id() + " failed"));
+            Errno errno = files.isMounted() ? Errno.EIO : Errno.ENOTCONN;
+            chunk.done().completeExceptionally(new FsException(errno, "sync of chunk " + chunk.id() + " failed"));
         } else {
             chunk.done().complete(null);
             pending.remove(chunk.id(), chunk);
