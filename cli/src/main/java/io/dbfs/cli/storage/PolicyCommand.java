@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code dbfs policy}. */
 @Command(
         name = "policy",
-        description = "Controls the number of replicas, the disk class and the mirroring of the files in a directory.",
+        description = "Controls the replicas, disk class and mirroring of a directory's files.",
         footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
 final class PolicyCommand extends BaseCommand {
     /** The settings to change, of which there is at least one. */

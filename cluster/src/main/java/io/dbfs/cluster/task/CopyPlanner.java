@@ -246,8 +246,8 @@ public final class CopyPlanner {
     private boolean mayRepair(ContentsView view, ChunkId chunk, ChunkRecord record, int node, CopyTargets targets) {
         return isPreferred(targets, node, record)
                 || (isEndangered(record) && targets.hasHeadroom(node))
-                || targets.ofClass(WantedClass.ANY, record.getReplicasList(), length(record))
-                        .anyMatch(other -> view.drops(other.nodeId(), chunk));
+                // A node that still has to delete its replica cannot take the chunk.
+                || isPreferred(targets.without(other -> other != node && view.drops(other, chunk)), node, record);
     }
 
     private boolean isPreferred(CopyTargets targets, int node, ChunkRecord record) {

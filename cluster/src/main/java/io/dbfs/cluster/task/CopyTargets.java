@@ -8,6 +8,7 @@ import io.dbfs.proto.DiskClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +69,12 @@ final class CopyTargets {
         return candidates.stream()
                 .filter(other ->
                         other.suits(wanted) && other.freeBytes() >= bytes && !holders.contains(other.nodeId()));
+    }
+
+    CopyTargets without(IntPredicate excluded) {
+        return new CopyTargets(candidates.stream()
+                .filter(candidate -> !excluded.test(candidate.nodeId()))
+                .toList());
     }
 
     boolean hasHeadroom(int node) {
