@@ -35,7 +35,7 @@ record DiskHost(NetworkHost network) {
 
     /** Runs a command, in which {@code @} stands for the directory of the disks. */
     String dbfs(String command) {
-        return network.dbfs(command.replace("@", DISKS).split(" "));
+        return network.dbfs(command.replaceAll("(?<=[ :])@", DISKS).split(" "));
     }
 
     List<String> storageProcesses() {
