@@ -13,7 +13,7 @@ attach_disks() {
 
 storage_process() { on "$1" systemctl show --value -p MainPID dbfs-node@disk1; }
 
-reports_missing() { { on a dbfs health || true; } | grep "DISK_FAILED .*: $1 .*not mounted" >/dev/null; }
+reports_unmounted() { { on a dbfs health || true; } | grep "DISK_FAILED .*: $1 .*not mounted" >/dev/null; }
 
 add_and_merge_disks() {
   local process
@@ -31,8 +31,8 @@ boot_without_disks() {
   run_on b 'sed -i "/hdd[25]/s/nofail/noauto/" /etc/fstab'
   power_off b
   power_on b
-  await 180 "health names the first missing disk" reports_missing /srv/hdd2
-  await 60 "health names the second missing disk" reports_missing /srv/hdd5
+  await 180 "health names the first missing disk" reports_unmounted /srv/hdd2
+  await 60 "health names the second missing disk" reports_unmounted /srv/hdd5
   check_files "boot without two disks" a c
   expect "files underneath the missing disks" "$(on b find /srv/hdd2 /srv/hdd5 -mindepth 1 | wc -l)" 0
   run_on b 'mount /srv/hdd2; mount /srv/hdd5'
