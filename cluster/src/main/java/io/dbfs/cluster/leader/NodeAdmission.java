@@ -185,7 +185,8 @@ final class NodeAdmission {
         }
         List<Member> members = group.group().members();
         return nodes.records().stream()
-                .filter(node -> members.contains(Member.voter(node.getRaftAddress())))
+                .filter(node ->
+                        !node.getRaftAddress().isEmpty() && members.contains(Member.voter(node.getRaftAddress())))
                 .map(NodeRecord::getAddress)
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.dbfs.cluster.task;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.DomainCount;
 import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.Candidate;
 import io.dbfs.cluster.member.FillLevels;
 import io.dbfs.cluster.member.NodeMonitor;
@@ -80,6 +81,9 @@ public final class CopyPlanner {
     synchronized List<CopyTask> plan(ContentsView view, int node, int limit) {
         long now = nanoClock.getAsLong();
         inProgress.values().removeIf(copying -> hasEnded(copying, now));
+        if (!hasQueuedChunks(view) && !rebalance.isDue(nodes::fillLevels)) {
+            return List.of();
+        }
         List<CopyTask> tasks = new ArrayList<>();
         List<Candidate> candidates = nodes.candidates();
         if (limit > 0 && candidates.stream().anyMatch(candidate -> candidate.nodeId() == node)) {
@@ -131,6 +135,25 @@ public final class CopyPlanner {
             }
         }
         return tasks;
+    }
+
+    /** Every disk asks for work each second, so the usual negative answer must not examine all other disks. */
+    private boolean hasQueuedChunks(ContentsView view) {
+        int most = Math.max(1, ReplicaCounts.most(view.cluster()) - 1);
+        return migrations.hasQueued()
+                || IntStream.rangeClosed(0, most)
+                        .anyMatch(copies -> hasAny(visitor -> view.belowCopies(copies, 0, visitor)))
+                || hasAny(visitor -> view.misplaced(0, visitor))
+                || hasAny(visitor -> view.growing(0, visitor));
+    }
+
+    private static boolean hasAny(Consumer<Predicate<ChunkId>> list) {
+        boolean[] found = {false};
+        list.accept(chunk -> {
+            found[0] = true;
+            return false;
+        });
+        return found[0];
     }
 
     private void planRepair(

@@ -107,6 +107,10 @@ final class MigrationScan {
         return offered;
     }
 
+    synchronized boolean hasQueued() {
+        return !queued.isEmpty();
+    }
+
     synchronized void finished(ChunkId chunk) {
         if (queued.contains(chunk)) {
             justMoved.add(chunk);

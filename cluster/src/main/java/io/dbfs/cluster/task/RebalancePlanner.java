@@ -4,10 +4,12 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.FillLevels;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.config.BackgroundTimer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Chooses chunks of the fullest nodes for emptier ones to copy, until all are about equally full. The copy on the full node is dropped
@@ -25,11 +27,14 @@ final class RebalancePlanner {
     private static final long REST_NANOS =
             BackgroundTimer.REBALANCE_PAUSE.duration().toNanos();
 
+    private static final long BALANCED_NANOS = Duration.ofMillis(500).toNanos();
+
     private final LongSupplier nanoClock;
     /** Bounded by the pairs of nodes. */
     private final Map<Route, Scan> scans = new HashMap<>();
 
     private boolean active;
+    private long balancedUntilNanos;
 
     private record Route(int from, int to) {}
 
@@ -43,6 +48,20 @@ final class RebalancePlanner {
 
     RebalancePlanner(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
+        balancedUntilNanos = nanoClock.getAsLong();
+    }
+
+    /** Whether there may be chunks to move. The levels of balanced nodes are not computed again for a moment. */
+    boolean isDue(Supplier<FillLevels> levels) {
+        long now = nanoClock.getAsLong();
+        if (now - balancedUntilNanos < 0) {
+            return active;
+        }
+        if (active || levels.get().spread() > BEGIN_DIFFERENCE) {
+            return true;
+        }
+        balancedUntilNanos = now + BALANCED_NANOS;
+        return false;
     }
 
     /**

@@ -90,12 +90,13 @@ final class NodeRules {
 
     private static void disk(NodeStatus node, String subject, Consumer<Finding> found) {
         long total = node.getLoad().getDiskTotalBytes();
-        String detail = Quantities.describeBytes(node.getUsableFreeBytes()) + " of " + Quantities.describeBytes(total)
-                + " free" + location(node);
-        if (node.getUsableFreeBytes() == 0) {
-            found.accept(new Finding(HealthCode.DISK_FULL, subject, detail));
-        } else if (node.getUsableFreeBytes() < total / NEARLY_FULL_SHARE) {
-            found.accept(new Finding(HealthCode.DISK_NEARLY_FULL, subject, detail));
+        long free = node.getUsableFreeBytes();
+        if (free == 0 || free < total / NEARLY_FULL_SHARE) {
+            found.accept(new Finding(
+                    free == 0 ? HealthCode.DISK_FULL : HealthCode.DISK_NEARLY_FULL,
+                    subject,
+                    Quantities.describeBytes(free) + " of " + Quantities.describeBytes(total) + " free"
+                            + location(node)));
         }
     }
 

@@ -155,4 +155,27 @@ final class ManyDisksIT {
         awaitHealth();
         verify("boot");
     }
+
+    @Test
+    void aProcessStartsWithFullDisksAndUsesThemWhenThereIsSpace() throws IOException {
+        write("before-full");
+        second.killStorage();
+        second.run(
+                "for disk in metadata slow; do fallocate -l 2G $disk/filler || cat /dev/zero >>$disk/filler || true; done");
+        try {
+            second.startStorage();
+            first.await(
+                    "health",
+                    Pattern.compile("DISK_FULL +node b-disk2.*/var/lib/dbfs/slow \\(/dev/loop")
+                            .asPredicate());
+            first.awaitNodes(2, " b-disk[12] .* healthy ");
+            write("full");
+            verify("before-full");
+        } finally {
+            second.run("rm metadata/filler slow/filler");
+        }
+        awaitHealth();
+        first.await("health", findings -> !findings.contains("DISK_F"));
+        verify("full");
+    }
 }

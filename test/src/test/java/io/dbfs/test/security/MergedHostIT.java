@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,14 +18,7 @@ final class MergedHostIT {
     @Test
     void aMergeKeepsTheChunksAndTheQuorum(@TempDir Path directory) throws IOException {
         try (HostNetwork network = new HostNetwork()) {
-            DiskHost host = new DiskHost(network.start(directory, "a").get(0));
-            host.format("one", "two");
-            host.dbfs("init --data @one");
-            host.dbfs("node add @two --port 7510");
-            host.run("ln -s one/log log");
-            host.awaitNodes(2, " (leader|voter) ");
-            host.dbfs("mount " + host.network().mount() + " --daemon");
-            host.onMount("seq 500000 >before; sync before");
+            DiskHost host = withTwoProcesses(network, directory);
             String listChunks = "find two/chunks -name '*.chunk' -printf '%i %T@ %p\\n' | sort";
             String chunks = host.run(listChunks);
             assertFalse(chunks.isEmpty());
@@ -49,5 +43,40 @@ final class MergedHostIT {
             host.dbfs("get /before @copy");
             host.onMount("cmp after " + DiskHost.DISKS + "copy");
         }
+    }
+
+    @Test
+    void aBackupFromBeforeTheMergeIsRestored(@TempDir Path directory) throws IOException {
+        try (HostNetwork network = new HostNetwork()) {
+            DiskHost host = withTwoProcesses(network, directory);
+            host.dbfs("backup create @backup");
+            host.dbfs("node merge --force");
+
+            host.network().powerOff();
+            host.dbfs("backup restore @backup /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml --replace");
+            host.network().spawn("supernode", "supernode", "-c", "/etc/dbfs/supernode.yaml");
+            host.startStorage();
+            Await.until(
+                    "the node is promoted",
+                    DiskHost.WITHIN,
+                    () -> host.network().tryDbfs("node", "promote", "a").status() == 0);
+
+            host.awaitNodes(1, " a-disk2 .*:7500 .* healthy +storage ");
+            host.await("why /before", why -> why.contains("a-disk2"));
+            host.dbfs("get /before @copy");
+            host.run("seq 500000 | cmp - copy");
+        }
+    }
+
+    private static DiskHost withTwoProcesses(HostNetwork network, Path directory) throws IOException {
+        DiskHost host = new DiskHost(network.start(directory, "a").get(0));
+        host.format("one", "two");
+        host.dbfs("init --data @one");
+        host.dbfs("node add @two --port 7510");
+        host.run("ln -s one/log log");
+        host.awaitNodes(2, " (leader|voter) ");
+        host.dbfs("mount " + host.network().mount() + " --daemon");
+        host.onMount("seq 500000 >before; sync before");
+        return host;
     }
 }
