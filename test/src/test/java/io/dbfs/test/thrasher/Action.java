@@ -11,6 +11,8 @@ enum Action {
     WORK,
     DRAIN_NODE,
     REPLACE_NODE,
+    /** A second storage process of a host is merged into the first, and its disk is then removed. */
+    MERGE,
     REPLACE_SUPERNODE,
     SECOND_CLUSTER,
     MIRROR,
@@ -43,6 +45,7 @@ enum Action {
             case WORK -> run.round(label(), Site.MAIN, Set.of(), round -> dice.idle(10_000, 20_000));
             case DRAIN_NODE -> new MemberActions(run, dice).drainNode();
             case REPLACE_NODE -> new MemberActions(run, dice).replaceNode();
+            case MERGE -> new MemberActions(run, dice).merge();
             case REPLACE_SUPERNODE -> new MemberActions(run, dice).replaceSupernode();
             case SECOND_CLUSTER -> new MemberActions(run, dice).addCluster();
             case MIRROR -> run.mirror().mirror(dice);

@@ -1,6 +1,15 @@
 package io.dbfs.test.thrasher;
 
 import com.google.gson.JsonObject;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.FsException;
+import io.dbfs.common.security.Role;
+import io.dbfs.proto.ClusterStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -37,18 +46,67 @@ record MemberActions(Thrasher run, Dice dice) {
                         round.record(Round.Event.UNCOMMITTED_LOSS);
                     }
                     run.site().expectRemoval(node);
-                    for (String disk : run.site().nodes(node)) {
-                        run.admin()
-                                .runUntil(
-                                        "node remove " + disk,
-                                        result -> result.status() == 0
-                                                || listed("node", node).stream()
-                                                        .noneMatch(member -> Admin.text(member, "name")
-                                                                .equals(disk)));
-                    }
+                    run.site().nodes(node).forEach(disk -> remove(node, disk));
                     run.tasks().await(node.name() + " has left", () -> listed("node", node));
                     run.site().discard(node);
                 });
+    }
+
+    private void remove(Site.Server process, String disk) {
+        run.admin().runUntil("node remove " + disk, result -> result.status() == 0 || !serves(process, disk));
+    }
+
+    private boolean serves(Site.Server process, String disk) {
+        return listed("node", process).stream()
+                .anyMatch(member -> Admin.text(member, "name").equals(disk));
+    }
+
+    /** Performs the steps of {@code dbfs node merge}, because the command itself would stop a process that the faults restart. */
+    void merge() {
+        Site.Server first = dice.oneOf(run.site().group(Site.MAIN));
+        Site.Server second = run.site().joinBeside(first);
+        // While other hosts are unreachable, this one can get all replicas of a new chunk.
+        Set<Round.Event> events = Set.of(Round.Event.MAINTENANCE, Round.Event.UNCOMMITTED_LOSS);
+        awaitNodes(List.of(second));
+        run.round(Action.MERGE.label(), Site.MAIN, events, round -> {
+            dice.idle(2_000, 8_000);
+            run.tasks().await(second.name() + " has left the Raft group", () -> retire(second));
+            run.site().expectRemoval(second);
+            run.site().listDisks(first, List.of(second));
+            run.site().discard(second);
+            run.tasks()
+                    .await(
+                            "the disk is merged",
+                            () -> serves(first, second.name()) ? List.of() : List.of(second.name()));
+        });
+        run.round("remove-disk", Site.MAIN, events, round -> {
+            run.admin().run("node drain " + second.name() + " --wait");
+            remove(first, second.name());
+            run.tasks()
+                    .await(
+                            "the disk has left",
+                            () -> serves(first, second.name()) ? List.of(second.name()) : List.of());
+            run.site().listDisks(first, List.of());
+        });
+    }
+
+    /** Returns why the replica of a process is not retired yet. */
+    private static List<String> retire(Site.Server process) {
+        try (AdminClient admin = new AdminClient(
+                List.of(Site.SUPERNODES.split(",")),
+                Duration.ofSeconds(10),
+                process.host().security().open(Role.NODE))) {
+            ClusterStatus cluster = admin.replicaCounts().cluster(process.group());
+            return admin.nodes().in(cluster).stream()
+                            .filter(node -> node.getRecord().getName().equals(process.name()))
+                            .anyMatch(node -> admin.nodes().retireReplica(new ClusterNode(cluster, node)))
+                    ? List.of()
+                    : List.of("it is still a member");
+        } catch (FsException | CommandFailure e) {
+            return List.of(e.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void ensureSpareNode() {

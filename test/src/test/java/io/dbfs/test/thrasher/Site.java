@@ -65,6 +65,7 @@ final class Site implements AutoCloseable {
     private final Set<Server> stopped = ConcurrentHashMap.newKeySet();
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
     private final Set<Path> failedDisks = ConcurrentHashMap.newKeySet();
+    private final Set<Server> withOneDisk = ConcurrentHashMap.newKeySet();
     private final AtomicInteger serial = new AtomicInteger();
 
     Site(Path directory, Shape shape) {
@@ -208,6 +209,15 @@ final class Site implements AutoCloseable {
         return server;
     }
 
+    /** Starts another storage process, with one disk, on the host of a running one. */
+    Server joinBeside(Server first) {
+        Server server = add(first.group(), first.host());
+        withOneDisk.add(server);
+        format(server, "");
+        start(server);
+        return server;
+    }
+
     private Server add(String group, Host host) {
         int number = serial.incrementAndGet();
         boolean isNode = !group.equals(SUPERNODE);
@@ -272,7 +282,8 @@ final class Site implements AutoCloseable {
 
     /** Returns the names of a server's further disks, which are directories on its image. */
     List<String> furtherDisks(Server server) {
-        return IntStream.rangeClosed(1, server.group().equals(SUPERNODE) ? 0 : shape.furtherDisks())
+        return IntStream.rangeClosed(
+                        1, server.group().equals(SUPERNODE) || withOneDisk.contains(server) ? 0 : shape.furtherDisks())
                 .mapToObj(number -> server.name() + "-disk" + number)
                 .toList();
     }
@@ -284,17 +295,26 @@ final class Site implements AutoCloseable {
     }
 
     private void addFurtherDisks(Server server) {
-        List<String> entries = new ArrayList<>();
         for (String disk : furtherDisks(server)) {
             Shell.run(file(server.name()), "mkdir -p data " + disk + "; touch data/LOCK " + disk + "/LOCK; sync -f .");
+        }
+        if (!furtherDisks(server).isEmpty()) {
+            listDisks(server, List.of());
+            configure(server, "chunks", String.valueOf(!shape.separatesMetadata()));
+        }
+    }
+
+    /** Makes a storage process serve its own further disks, and the data directories of other processes. */
+    void listDisks(Server server, List<Server> merged) {
+        List<String> entries = new ArrayList<>();
+        for (String disk : furtherDisks(server)) {
             entries.add(disk
                     + (entries.size() % 2 == 0 ? "=hdd:" : "=ssd:")
                     + file(server.name()).resolve(disk));
         }
-        if (!entries.isEmpty()) {
-            configure(server, "disks", String.join(",", entries));
-            configure(server, "chunks", String.valueOf(!shape.separatesMetadata()));
-        }
+        merged.forEach(
+                other -> entries.add(other.name() + "=" + file(other.name()).resolve("data")));
+        configure(server, "disks", entries.isEmpty() ? "[]" : String.join(",", entries));
     }
 
     /** Makes a further disk look unmounted until {@link #mend}. */
@@ -305,11 +325,12 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** Changes a setting for the next start of a server. */
+    /** Changes a setting atomically. A running server applies only the list of its disks. */
     void configure(Server server, String key, String value) {
         Shell.run(
                 directory,
-                "sed -i '/^%1$s:/d' %3$s; echo '%1$s: %2$s' >>%3$s".formatted(key, value, configuration(server)));
+                "{ sed '/^%1$s:/d' %3$s; echo '%1$s: %2$s'; } >%3$s.new; mv %3$s.new %3$s"
+                        .formatted(key, value, configuration(server)));
     }
 
     Path write(String name, String text) {
