@@ -135,12 +135,9 @@ final class DiskNode implements AutoCloseable {
         return parts;
     }
 
-    /** Whether the supernode should count this node. Does not access the disk. */
+    /** Whether the supernode should count this node once it has an ID. Does not access the disk. */
     boolean isReported() {
-        return parts.identity().nodeId() != 0
-                && !node.hasLeft()
-                && !node.isDuplicate()
-                && parts.probe().inService();
+        return !node.hasLeft() && !node.isDuplicate() && parts.probe().inService();
     }
 
     /** Returns the part of a report to the supernode that needs access to the disk. */

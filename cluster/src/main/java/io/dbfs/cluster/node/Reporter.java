@@ -35,6 +35,7 @@ import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.support.host.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -187,12 +188,13 @@ final class Reporter {
 
     /** Sends one report, while the node belongs to its cluster. Repeated failures are logged once. */
     void report() {
-        if (!disk.isReported()) {
+        Optional<NodeIdentity.Joined> member = disk.isReported() ? membership() : Optional.empty();
+        if (member.isEmpty()) {
             return;
         }
         try {
             long askedNanos = nanoTime.getAsLong();
-            last = next();
+            last = next(member.get());
             NodeReportReply reply = supernodes.report(last);
             system.adopt(reply.getSystemId());
             identity.inodeMark().raise(reply.getInodeMark());
@@ -246,8 +248,30 @@ final class Reporter {
         }
     }
 
-    private NodeReport next() {
+    /** A restored node gets its ID from the leader. Without one, it uses the ID in its replica, so that it can be promoted. */
+    private Optional<NodeIdentity.Joined> membership() {
+        if (identity.nodeId() != 0) {
+            return Optional.of(identity.get());
+        }
+        return roles.group()
+                .filter(replica ->
+                        replica.group().leadership().leaderRaftAddress().isEmpty()
+                                && replica.group().health().state() == ReplicaHealth.State.RUNNING)
+                .flatMap(replica -> replica.readNow(this::membershipIn));
+    }
+
+    private Optional<NodeIdentity.Joined> membershipIn(ContentsView view) {
+        return view.nodes().stream()
+                .filter(node -> node.getName().equals(disk.parts().name()))
+                .findFirst()
+                .map(node ->
+                        new NodeIdentity.Joined(node.getNodeId(), view.cluster().getClusterUuid()));
+    }
+
+    private NodeReport next(NodeIdentity.Joined member) {
         NodeReport.Builder report = disk.complete(disk.measure())
+                .setNodeId(member.nodeId())
+                .setClusterUuid(member.clusterUuid())
                 .setReplicas(replicas)
                 .setInodeMark(identity.inodeMark().get())
                 .addAllForeignPeers(system.foreignPeers().recent())

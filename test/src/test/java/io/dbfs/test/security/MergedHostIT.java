@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,13 +55,33 @@ final class MergedHostIT {
             host.dbfs("backup restore @backup /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml --replace");
             host.network().spawn("supernode", "supernode", "-c", "/etc/dbfs/supernode.yaml");
             host.startStorage();
-            Await.until(
-                    "the node is promoted",
-                    DiskHost.WITHIN,
-                    () -> host.network().tryDbfs("node", "promote", "a").status() == 0);
+            host.await("status", status -> status.matches("(?s).* a +\\S+:7500 +healthy .*"));
+            host.dbfs("node promote a");
 
             host.awaitNodes(1, " a-disk2 .*:7500 .* healthy +storage ");
             host.await("why /before", why -> why.contains("a-disk2"));
+            host.dbfs("get /before @copy");
+            host.run("seq 500000 | cmp - copy");
+        }
+    }
+
+    @Test
+    void aBackupFromBeforeTheMergeIsRestoredWithTheFormerProcesses(@TempDir Path directory) throws IOException {
+        try (HostNetwork network = new HostNetwork()) {
+            DiskHost host = withTwoProcesses(network, directory);
+            host.dbfs("backup create @backup");
+            host.run("cp /etc/dbfs/disk1.yaml unmerged.yaml");
+            host.dbfs("node merge --force");
+            host.network().powerOff();
+
+            host.run("cp unmerged.yaml /etc/dbfs/disk1.yaml; mv /etc/dbfs/disk2.yaml{.merged,}");
+            host.dbfs(
+                    "backup restore @backup /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml /etc/dbfs/disk2.yaml --replace");
+            host.network().spawn("supernode", "supernode", "-c", "/etc/dbfs/supernode.yaml");
+            host.network().spawn("second", "node", "-c", "/etc/dbfs/disk2.yaml");
+            host.startStorage();
+
+            host.awaitNodes(2, " healthy +(leader|voter) ");
             host.dbfs("get /before @copy");
             host.run("seq 500000 | cmp - copy");
         }
