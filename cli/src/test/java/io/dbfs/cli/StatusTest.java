@@ -74,7 +74,7 @@ class StatusTest {
                 .setLoad(HostLoad.getDefaultInstance());
         String text = new StatusText(Ansi.OFF).render(status.build());
         assertTrue(text.contains("All replicas: at least 3.0 MiB on disk, 1.0 MiB referenced by files"), text);
-        assertTrue(text.lines().anyMatch(line -> line.matches(".*b-disk1.* s( +-){6} *")), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches(".*b-disk1.* s( +-){7} *")), text);
     }
 
     @Test

@@ -41,7 +41,7 @@ final class NewFileSenderTest {
     private final ContentsClient cluster = (ContentsClient) Proxy.newProxyInstance(
             ContentsClient.class.getClassLoader(),
             new Class<?>[] {ContentsClient.class},
-            (proxy, method, arguments) -> method.getName().equals("withReplicas")
+            (proxy, method, arguments) -> method.getName().equals("withPolicy")
                     ? proxy
                     : initialize((ContentsCommand) arguments[0], (BooleanSupplier) arguments[1]));
     private final NewFiles files = new NewFiles(OPTIONS, KeptStore.NONE);

@@ -156,7 +156,8 @@ class RebalanceTest {
     private void damageAChunkWhoseMoveHangs() {
         fillThreeNodes(300);
         stuck = true;
-        assertTrue(run(1) > 0);
+        // The nodes report their usage in the first second.
+        assertTrue(run(2) > 0);
         damaged = assigned.get(0);
         assigned.clear();
         machine.run(LeaderCommands.replicas(holderOf(damaged), List.of(), List.of(damaged), List.of()));

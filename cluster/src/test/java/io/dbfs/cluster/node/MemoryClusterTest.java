@@ -77,7 +77,7 @@ class MemoryClusterTest {
             Await.until("the leader has admitted the node", () -> listed().size() == 4);
             stop = new Thread(node::announceStop);
             stop.start();
-            Await.until("the stop has begun", () -> !stop.isAlive() || stop.getState() == Thread.State.TIMED_WAITING);
+            Await.until("the stop has begun", () -> !stop.isAlive() || stop.getState() == Thread.State.WAITING);
         }
         stop.join();
         assertEquals(
