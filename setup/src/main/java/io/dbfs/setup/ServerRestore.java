@@ -11,6 +11,7 @@ import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.host.UnitUser;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.server.ConfiguredDisks;
@@ -50,11 +51,34 @@ public record ServerRestore(
 
     /** Refuses a wrong or missing key, and a restore that would discard all keys, without changing anything. */
     public void check(ServerFile server) throws IOException {
-        BackupReader.open(backup, group(server), key(), bytes -> {}).close();
+        try (BackupReader reader = BackupReader.open(backup, group(server), key(), bytes -> {})) {
+            checkDisks(server, reader.header().getOrigin().getFeatureLevel());
+        }
         if (recovery.isEmpty() && replaces && server.role() == Role.SUPERNODE && Vault.isAt(server.data())) {
             throw new DataDirectoryException(
                     backup
                             + " was created before the system was encrypted, and would discard the keys of all nodes; use a later backup");
+        }
+    }
+
+    private void checkDisks(ServerFile server, int featureLevel) throws IOException {
+        if (featureLevel < FeatureLevel.RELEASE_0_4 && !server.disks().isEmpty()) {
+            throw new DataDirectoryException(backup
+                    + " predates `dbfs upgrade finalize`, and needs a process for each disk; delete `disks` from "
+                    + server.path() + ", remove the suffix `.merged` from the other files, and restore them too");
+        }
+        for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
+            if (recovery.isPresent()
+                    && Vault.isAt(disk.getValue().path())
+                    && BackupSecrets.read(backup, recovery.get())
+                            .security()
+                            .nodeKeys(disk.getKey())
+                            .isEmpty()) {
+                throw new DataDirectoryException(
+                        "the backup has no key for " + disk.getValue().path()
+                                + "; use a later backup, or give up the chunks on this disk with: dbfs node detach --force "
+                                + disk.getValue().name());
+            }
         }
     }
 
@@ -65,13 +89,13 @@ public record ServerRestore(
         boolean restored = recovery.isPresent()
                 ? restoreEncrypted(server, recovery.get())
                 : server.unlocked(directory -> load(server, directory));
-        restoreDisks(server);
         if (ofUnit) {
             UnitUser.give(server.data());
             if (server.role() == Role.SUPERNODE && Vault.isAt(server.data())) {
                 server.key().giveToUnit();
             }
         }
+        restoreDisks(server);
         return restored;
     }
 
@@ -104,6 +128,7 @@ public record ServerRestore(
     private void restoreDisks(ServerFile server) throws IOException {
         for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
             Path path = disk.getValue().path();
+            boolean ofUnit = UnitUser.owns(path);
             if (recovery.isPresent() && Vault.isAt(path)) {
                 try (Vault vault = new KeyRecovery(recovery.get())
                         .restoreNode(path, disk.getKey(), BackupSecrets.read(backup, recovery.get()))
@@ -115,6 +140,9 @@ public record ServerRestore(
                         DiskSource.Unlocked unlocked = disks.unlock(disk.getValue(), () -> false)) {
                     NodeServer.restoreDisk(unlocked.directory());
                 }
+            }
+            if (ofUnit) {
+                UnitUser.give(path);
             }
         }
     }

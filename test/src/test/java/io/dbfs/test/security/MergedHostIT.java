@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.test.harness.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,17 @@ final class MergedHostIT {
             host.awaitNodes(1, " a-disk2 .*:7500 .* healthy +storage ");
             host.onMount("seq 500000 >after; sync after");
 
-            host.dbfs("encryption enable");
+            assertTrue(host.network()
+                    .tryDbfs("whatif", "--lose", "a")
+                    .out()
+                    .contains("all files of the cluster are lost"));
+
+            String key = Pattern.compile("DBFS2-\\S+")
+                    .matcher(host.dbfs("encryption enable"))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group();
             host.run(
                     "grep -h directory_id one/disk1/KEYS two/KEYS | sort -u | wc -l | grep -x 2; test ! -e two/chunks");
             host.killStorage();
@@ -41,7 +52,31 @@ final class MergedHostIT {
             host.awaitNodes(2, " healthy ");
             host.dbfs("get /before @copy");
             host.onMount("cmp after " + DiskHost.DISKS + "copy");
+            restoreWithALaterDisk(host, key);
         }
+    }
+
+    private static void restoreWithALaterDisk(DiskHost host, String key) throws IOException {
+        host.run("umask 077; echo " + key + " >key");
+        host.dbfs("backup create @backup");
+        host.format("three");
+        host.dbfs("node add @three");
+        host.network().powerOff();
+        String restore =
+                "backup restore @backup /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml --replace --recovery-key-file @key";
+
+        var refused =
+                host.network().tryDbfs(restore.replace("@", DiskHost.DISKS).split(" "));
+        assertTrue(refused.err().contains("dbfs node detach --force a-disk3"), refused.err());
+        assertEquals("", refused.out());
+
+        host.dbfs("node detach --force a-disk3");
+        host.dbfs(restore);
+        host.network().spawn("supernode", "supernode", "-c", "/etc/dbfs/supernode.yaml");
+        host.startStorage();
+        host.awaitNodes(2, " healthy ");
+        host.dbfs("get /after @restored");
+        host.run("cmp copy restored");
     }
 
     @Test
