@@ -69,14 +69,14 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} damaged replicas on {{ $labels.instance }} have not been repaired"
+          summary: "{{ $value }} damaged replicas on {{ $labels.instance }}{{ with $labels.disk }} ({{ . }}){{ end }} have not been repaired"
           description: "If damage recurs on this node, its disk is failing. Drain the node and replace the disk."
 
       - alert: DbfsScrubOverdue
         expr: time() - dbfs_scrub_last_begin_timestamp_seconds > 45 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has not completed a scrub for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}{{ with $labels.disk }} ({{ . }}){{ end }} has not completed a scrub for {{ $value | humanizeDuration }}"
           description: "Raise `background_bandwidth`, or see why the host is always busy."
 
       - alert: DbfsNearlyFull

@@ -78,6 +78,14 @@ public final class HostCertificate implements FailureCauses {
         return new HostCertificate(host, supernodes, Optional.empty(), skipped);
     }
 
+    /** As {@link #select(List)}, but falls back to the certificate of a storage node, which can test connections. */
+    public static HostCertificate forDiagnosis(List<String> supernodes) {
+        HostCertificate usual = select(supernodes);
+        return usual.role.isEmpty() && usual.host.has(Role.NODE)
+                ? new HostCertificate(usual.host, supernodes, Optional.of(Role.NODE), Optional.empty())
+                : usual;
+    }
+
     /** Whether this is a supernode host whose administrator certificate has been revoked. */
     private static boolean isAdministratorReplaceable(SecurityDirectory host) throws IOException {
         return host.has(Role.SUPERNODE)
@@ -125,7 +133,11 @@ public final class HostCertificate implements FailureCauses {
     @Override
     public Optional<String> explainUnreachable() {
         if (role.isEmpty()) {
-            return hiddenCertificates();
+            return hiddenCertificates()
+                    .or(() -> host.has(Role.NODE)
+                            ? Optional.of(
+                                    "permission denied: this host has only the certificates of a storage node; run the command on a supernode host")
+                            : Optional.empty());
         }
         return supernodes.isEmpty() ? Optional.empty() : CertificateDiagnosis.explain(host, role.get(), supernodes);
     }

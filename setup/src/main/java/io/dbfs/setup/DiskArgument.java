@@ -6,6 +6,7 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.proto.DiskClass;
 import io.dbfs.server.encryption.Disks;
+import io.dbfs.support.host.BlockDevice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,13 +37,34 @@ public record DiskArgument(Path path, Optional<DiskClass> diskClass) {
             }
             for (Path other : used) {
                 Path taken = Files.exists(other) ? Disks.resolved(other) : other;
+                if (taken.equals(real)) {
+                    throw CommandFailure.usage(
+                            disk.path() + ": already in use, or given twice (expected: a directory on another disk)");
+                }
                 if (taken.startsWith(real) || real.startsWith(taken)) {
                     throw CommandFailure.usage(disk.path() + ": overlaps the data directory " + other
-                            + " (expected: a directory on another disk)");
+                            + " (expected: a directory that neither contains it nor is inside it)");
                 }
             }
             HostServices.requireUsable(process, disk.path());
             used.add(disk.path());
         }
+    }
+
+    /** Returns why this existing directory is probably not a separate disk, given the other directories that store chunks. */
+    Optional<String> warning(List<Path> others) throws IOException {
+        String device = BlockDevice.number(path);
+        for (Path other : others) {
+            if (Files.exists(other) && BlockDevice.number(other).equals(device)) {
+                return Optional.of(path + " is on the same filesystem as " + other
+                        + ", so one disk may get several replicas of a chunk");
+            }
+        }
+        if (Files.getFileStore(path).type().equals("tmpfs")) {
+            return Optional.of(path + " is in memory, so its chunks are lost at a reboot");
+        }
+        return BlockDevice.number(Path.of("/")).equals(device)
+                ? Optional.of(path + " is on the root filesystem")
+                : Optional.empty();
     }
 }

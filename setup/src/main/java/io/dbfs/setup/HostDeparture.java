@@ -3,6 +3,7 @@ package io.dbfs.setup;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.Errno;
@@ -194,6 +195,7 @@ public final class HostDeparture {
                                         .self()
                                         .cluster()
                                         .equals(node.cluster().getName())))
+                .sorted(NodeAdmin.DEPARTURE_ORDER)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.cluster.node.NodeConfig;
+import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DirectoryLabel;
@@ -113,15 +114,28 @@ public record HostDisks(Path config, PrintWriter out) {
         }
         List<DiskConfig> after = List.copyOf(entries.values());
         after.forEach(StorageProcess::requireListable);
-        for (DiskArgument disk : unlisted) {
-            mark(disk.path());
-        }
+        markAll(unlisted, process);
         if (!after.equals(before)) {
             process.setDisks(after);
         }
         return after.stream()
                 .filter(entry -> disks.stream().anyMatch(disk -> disk.path().equals(entry.path())))
                 .toList();
+    }
+
+    private void markAll(List<DiskArgument> disks, StorageProcess process) throws IOException {
+        List<Path> others = new ArrayList<>();
+        if (process.config().disk().storesChunks()) {
+            others.add(process.config().dataDirectory());
+        }
+        process.file().disks().forEach(disk -> others.add(disk.path()));
+        for (DiskArgument disk : disks) {
+            mark(disk.path());
+            disk.warning(others)
+                    .ifPresent(text -> out.println(
+                            "warning: " + text + "; if this is not intended, drain, remove and detach its node"));
+            others.add(disk.path());
+        }
     }
 
     /** Fails if a process cannot use these new directories. */
@@ -164,6 +178,10 @@ public record HostDisks(Path config, PrintWriter out) {
         if (!owner.isEmpty() && !owner.equals(process.self().cluster() + "/" + name)) {
             throw CommandFailure.usage(disk + " belongs to node " + owner + " (expected: an empty directory)");
         }
+        if (NodeServer.wasInService(disk) && !inCluster.isEmpty() && !inCluster.contains(name)) {
+            throw CommandFailure.usage(disk + " has the files of node " + name
+                    + ", which is not in this cluster; to reuse the disk, delete them");
+        }
         if (!taken.add(name) || (owner.isEmpty() && !Vault.isAt(disk) && inCluster.contains(name))) {
             throw CommandFailure.usage("a node is already named " + name + " (expected: another --name)");
         }
@@ -193,6 +211,14 @@ public record HostDisks(Path config, PrintWriter out) {
                 .flatMap(process -> process.file().disks().stream())
                 .map(DiskConfig::name)
                 .toList();
+        for (StorageProcess process : processes) {
+            if (process.config().self().name().equals(name)) {
+                throw CommandFailure.failed(
+                        "node " + name + " is the data directory of "
+                                + process.file().path()
+                                + ", and cannot be detached; stop that process, or see docs/many-disks.md to replace the directory");
+            }
+        }
         throw CommandFailure.failed("this host has no further disk named " + name + " (available: "
                 + (names.isEmpty() ? "none" : String.join(", ", names)) + ")");
     }
@@ -208,7 +234,8 @@ public record HostDisks(Path config, PrintWriter out) {
                 if (!Polling.await(
                         () -> process.listed(admin, disk.name()).isEmpty(), isLeaving ? wait : Duration.ZERO)) {
                     throw CommandFailure.failed("node " + disk.name()
-                            + " still belongs to its cluster; drain and remove it first, or use --force");
+                            + " still belongs to its cluster; use --force, or first run: dbfs node remove "
+                            + disk.name());
                 }
             }
         }

@@ -83,13 +83,14 @@ public record HostMerge(Path config, boolean force, PrintWriter out) {
         try (AdminClient admin = first.connect()) {
             if (!force
                     && first.cluster(admin).getNodesList().stream()
-                                    .filter(other -> other.getHealth() == Health.HEALTHY)
+                                    .filter(other -> other.getHealth() == Health.HEALTHY
+                                            && !other.getDisk().getChunksOnly())
                                     .map(NodeStatus::getHost)
                                     .distinct()
                                     .count()
                             == 1) {
                 throw CommandFailure.failed(
-                        "the cluster has a single running host, so a merge would leave one replica of its metadata; start or add another host first, or use --force");
+                        "the cluster has its metadata on a single running host, so a merge would leave one replica of it; start or add another host first, or use --force");
             }
             retire(
                     admin,

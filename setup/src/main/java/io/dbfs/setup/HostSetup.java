@@ -10,6 +10,7 @@ import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.HostCertificate;
 import io.dbfs.host.Launcher;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.server.NodeSettings;
@@ -166,6 +167,9 @@ public final class HostSetup {
             encryption.requireSuitable(Role.NODE);
         }
         List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
+        if (!plan.disks().isEmpty() && Files.notExists(plan.nodeFile())) {
+            requireFinalizedUpgrade(supernodes);
+        }
         // A supernode host must be able to administer the system when the other hosts are gone.
         List<String> known = Stream.concat(
                         supernodes.stream(), Stream.of(plan.supernode()).filter(own -> runsSupernode))
@@ -198,6 +202,16 @@ public final class HostSetup {
         }
         if (token.roles().contains(Role.MOUNT)) {
             printMountHint();
+        }
+    }
+
+    private void requireFinalizedUpgrade(List<String> supernodes) throws IOException {
+        try (AdminClient admin =
+                new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.NODE))) {
+            if (admin.statusFromLeader().getFeatureLevel() < FeatureLevel.RELEASE_0_4) {
+                throw CommandFailure.failed(
+                        "--disk requires a finalized upgrade; run `dbfs upgrade finalize`, and repeat the command");
+            }
         }
     }
 

@@ -55,6 +55,12 @@ record NewDisk(Path config, PrintWriter out) {
         if (added == null) {
             new HostDisks(config, out).requireUsable(List.of(disk), nodes.get(0));
             added = write(nodes, disk, name, port);
+        } else if (disk.diskClass().isPresent()
+                && !disk.diskClass()
+                        .equals(NodeSettings.read(added.path()).disk().diskClass())) {
+            throw CommandFailure.usage(
+                    data + " is the data directory of a process; to change its class, set `disk_class` in "
+                            + added.path() + ", and restart the process");
         } else {
             out.println("kept     " + added.path());
         }

@@ -6,6 +6,8 @@ import io.dbfs.admin.node.ClusterNode;
 import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DiskClasses;
 import io.dbfs.common.DiskFaults;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.security.Role;
@@ -119,6 +121,11 @@ record StorageProcess(ServiceFile file, PrintWriter out) {
     void awaitInService(AdminClient admin, List<DiskConfig> disks) {
         String address = config().self().address().api();
         for (DiskConfig disk : disks) {
+            if (Files.notExists(disk.path().resolve(DataDirectory.LOCK_FILE))) {
+                throw CommandFailure.failed(
+                        disk.path() + " is not mounted, or is a new disk; mount it, or first remove and detach node "
+                                + disk.name());
+            }
             if (!Polling.await(
                     () -> cluster(admin).getNodesList().stream()
                                     .anyMatch(node -> node.getName().equals(disk.name())
@@ -135,7 +142,10 @@ record StorageProcess(ServiceFile file, PrintWriter out) {
                         + DiskFaults.of(cluster(admin)).getOrDefault(disk.name(), "see the log of its process")
                         + "; correct this, and repeat the command");
             }
-            out.println("serving  " + disk.path() + " as node " + disk.name());
+            out.println("serving  " + disk.path() + " as node " + disk.name()
+                    + disk.diskClass()
+                            .map(given -> " with the class " + DiskClasses.text(given))
+                            .orElse(""));
         }
     }
 }

@@ -17,6 +17,7 @@ import io.dbfs.server.Servers;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,14 +108,24 @@ final class NewDiskTest {
         assertEquals("b-disk2", NodeSettings.read(file).self().name());
     }
 
-    private void addToProcess(String... disks) throws IOException {
-        PrintWriter out = new PrintWriter(Writer.nullWriter());
+    private String addToProcess(String... disks) throws IOException {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
         new HostDisks(directory, out)
                 .configure(
                         StorageProcess.find(directory, out).get(0),
                         Stream.of(disks).map(DiskArgument::parse).toList(),
                         null,
                         List.of());
+        return text.toString();
+    }
+
+    @Test
+    void twoDirectoriesOnOneFilesystemCauseAWarning() throws IOException {
+        String output = addToProcess(directory + "/one", directory + "/two");
+        assertTrue(
+                output.contains("warning: " + directory + "/two is on the same filesystem as " + directory + "/one"),
+                output);
     }
 
     @Test
@@ -153,5 +164,12 @@ final class NewDiskTest {
         }
         assertFalse(Files.exists(good));
         assertEquals(List.of(), NodeSettings.disks(directory.resolve("disk1.yaml")));
+    }
+
+    @Test
+    void aClassForTheDataDirectoryOfAProcessIsNotIgnored() {
+        CommandFailure failure =
+                assertThrows(CommandFailure.class, () -> add(Path.of("hdd:" + directory.resolve("first"))));
+        assertTrue(String.valueOf(failure.getMessage()).contains("set `disk_class`"));
     }
 }

@@ -13,7 +13,6 @@ import io.dbfs.admin.tree.SnapshotViews;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.Colours;
 import io.dbfs.common.DiskClasses;
-import io.dbfs.common.DiskFaults;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.machine.FeatureLevel;
@@ -71,9 +70,8 @@ public record StatusText(Ansi colours) {
             text.append('\n')
                     .append(heading(cluster, fromLeader))
                     .append(classes(cluster))
-                    .append(nodes(cluster.getNodesList()));
-            DiskFaults.of(cluster)
-                    .forEach((name, detail) -> text.append("Disk " + name + " is out of service: " + detail + "\n"));
+                    .append(nodes(cluster.getNodesList()))
+                    .append(NodeText.faults(cluster));
         }
         if (status.getClustersCount() == 0 && fromLeader) {
             text.append("\nNo cluster has registered yet: start nodes.\n");
@@ -194,7 +192,8 @@ public record StatusText(Ansi colours) {
     private static String classes(ClusterStatus cluster) {
         String space = cluster.getClassesList().stream()
                 .map(part -> DiskClasses.text(part.getDiskClass()) + " " + Quantities.describeBytes(part.getFreeBytes())
-                        + " free of " + Quantities.describeBytes(part.getUsedBytes() + part.getFreeBytes()))
+                        + " free of " + Quantities.describeBytes(part.getUsedBytes() + part.getFreeBytes())
+                        + (part.getFreeBytes() == 0 ? " (too few of these disks have space for all replicas)" : ""))
                 .collect(Collectors.joining(", ", "Space by class: ", "\n"));
         DiskPolicyView policy = DiskPolicyView.of(cluster.getFigures().getDisks());
         return (cluster.getClassesCount() > 1 ? space : "")

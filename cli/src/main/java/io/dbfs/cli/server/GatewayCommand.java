@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
         name = "gateway",
         description = {
             "Runs a gateway in the foreground.",
-            "A gateway serves files to programs that do not use a mount. Every storage node also acts as"
+            "A gateway serves files to programs that do not use a mount. Every storage process also acts as"
                     + " a gateway."
         },
         footer = "dbfs gateway -c /etc/dbfs/gateway.yaml")

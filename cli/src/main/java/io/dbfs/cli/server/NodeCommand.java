@@ -16,6 +16,7 @@ import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.cli.storage.LossText;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.PromoteNodeReply;
@@ -65,7 +66,7 @@ final class NodeCommand extends BaseCommand {
             List<ListedNode> nodes = system.admin().nodes().in(cluster);
             output.print(
                     nodes.stream().map(node -> NodeJson.of(cluster, node)).toList(),
-                    "Cluster " + cluster.getName() + "\n" + table(nodes));
+                    "Cluster " + cluster.getName() + "\n" + table(nodes) + NodeText.faults(cluster));
         }
     }
 
@@ -161,8 +162,8 @@ final class NodeCommand extends BaseCommand {
     }
 
     private static AlignedTable table(List<ListedNode> nodes) {
-        AlignedTable table =
-                new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED", "CLASS");
+        AlignedTable table = new AlignedTable(
+                "NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED", "CLASS", "PATH");
         for (ListedNode node : NodeText.byHost(nodes, ListedNode::getHost)) {
             table.row(
                     node.getRecord().getNodeId(),
@@ -173,7 +174,8 @@ final class NodeCommand extends BaseCommand {
                     NodeText.role(node),
                     Quantities.describeBytes(node.getUsableFreeBytes()),
                     Quantities.describeBytes(node.getChunkBytes()),
-                    NodeText.disk(node.getRecord().getDisk()));
+                    NodeText.disk(node.getRecord().getDisk()),
+                    Quoting.line(node.getRecord().getDisk().getPath()));
         }
         return table;
     }
@@ -197,15 +199,41 @@ final class NodeCommand extends BaseCommand {
                             description =
                                     "Wait until the drain is complete, and show its progress. The drain continues if you"
                                             + " interrupt the command.")
-                    boolean wait) {
+                    boolean wait,
+            @Mixin DiskSelection disks) {
         NodeAdmin nodes = system.admin().nodes();
-        ClusterNode node = nodes.named(name);
-        nodes.drain(node);
-        if (wait) {
-            new DrainProgress(TerminalLine.onStandardError(err()), TimeSource.SYSTEM).follow(nodes, node);
+        List<ClusterNode> selected = disks.of(nodes, name, err());
+        for (ClusterNode node : selected) {
+            nodes.drain(node);
+            if (!wait) {
+                out().println("node " + node.name() + " is " + NodeText.state(nodes.current(node))
+                        + " (to follow it: dbfs node list; to undo it: dbfs node undrain " + node.name() + ")");
+            }
         }
-        out().println("node " + name + " is " + NodeText.state(nodes.current(node))
-                + (wait ? "" : " (to follow it: dbfs node list; to undo it: dbfs node undrain " + name + ")"));
+        if (wait) {
+            for (ClusterNode node : selected) {
+                new DrainProgress(TerminalLine.onStandardError(err()), TimeSource.SYSTEM).follow(nodes, node);
+                out().println("node " + node.name() + " is " + NodeText.state(nodes.current(node)));
+            }
+        }
+    }
+
+    /** The option of the commands that apply to one node or to all nodes of its process. */
+    static final class DiskSelection {
+        @Option(names = "--all-disks", description = "Include all other disks of the same storage process.")
+        private boolean all;
+
+        List<ClusterNode> of(NodeAdmin nodes, String name, PrintWriter warnings) {
+            ClusterNode node = nodes.named(name);
+            List<ClusterNode> ofProcess = nodes.ofProcess(node);
+            if (!all
+                    && ofProcess.size() > 1
+                    && !node.listed().getRecord().getDisk().getChunksOnly()) {
+                warnings.println(
+                        "dbfs: the process of node " + name + " has other disks; to include them, use --all-disks");
+            }
+            return all ? ofProcess : List.of(node);
+        }
     }
 
     @Command(
@@ -215,10 +243,16 @@ final class NodeCommand extends BaseCommand {
     void undrain(
             @Mixin ClusterOptions system,
             @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
-                    String name) {
+                    String name,
+            @Mixin DiskSelection disks) {
         NodeAdmin nodes = system.admin().nodes();
-        nodes.undrain(nodes.named(name));
-        out().println("node " + name + " stores chunks again");
+        for (ClusterNode node : disks.of(nodes, name, err())) {
+            nodes.undrain(node);
+            out().println("node " + node.name()
+                    + (node.listed().getRecord().getDisk().getMetadataOnly()
+                            ? " is in service again"
+                            : " stores chunks again"));
+        }
     }
 
     @Command(
@@ -236,13 +270,11 @@ final class NodeCommand extends BaseCommand {
             @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
                     String name,
             @ArgGroup(multiplicity = "1") Window period,
-            @Option(names = "--all-disks", description = "Include all other disks of the same storage process.")
-                    boolean allDisks) {
+            @Mixin DiskSelection disks) {
         Duration duration =
                 period.end ? Duration.ZERO : ArgumentChecks.duration("--for", period.length, "a time, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
-        ClusterNode node = nodes.named(name);
-        for (ClusterNode one : allDisks ? nodes.ofProcess(node) : List.of(node)) {
+        for (ClusterNode one : disks.of(nodes, name, err())) {
             nodes.maintain(one, duration);
             out().println("node " + one.name() + " is " + NodeText.state(nodes.current(one)));
         }

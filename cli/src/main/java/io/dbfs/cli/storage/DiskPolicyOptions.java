@@ -50,6 +50,9 @@ class DiskPolicyOptions {
                 throw CommandFailure.usage("--after: " + after + " (expected: 1s to 3650d)");
             }
             policy.setLaterClass(parse("--move-to", moveTo, "ssd or hdd")).setLaterAfterSeconds((int) age.toSeconds());
+            if (policy.getLaterClass() == policy.getDiskClass()) {
+                throw CommandFailure.usage("--move-to: " + moveTo + " (expected: a class other than that of --class)");
+            }
         }
         return diskClass == null && moveTo == null ? Optional.empty() : Optional.of(policy.build());
     }

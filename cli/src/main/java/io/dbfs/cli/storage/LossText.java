@@ -13,7 +13,8 @@ public final class LossText {
     /** Lines that name the first of the lost files. */
     public static List<String> lostFiles(LossReport report) {
         if (report.allFiles() > 0) {
-            return List.of("  no nodes remain: all files of the cluster are lost (" + report.allFiles() + ")");
+            return List.of("  no replica of the metadata remains: all files of the cluster are lost ("
+                    + report.allFiles() + ")");
         }
         if (report.lostFiles().isEmpty()) {
             return List.of("  no file is lost");

@@ -53,7 +53,7 @@ final class PolicyCommand extends BaseCommand {
             description = {
                 "Sets the placement policy for new files in a directory.",
                 "New subdirectories inherit the policy. Existing files stay in their current clusters, and change their number of"
-                        + " replicas and disk class only with --recursive. Lowering the number asks for confirmation. A setting that is not given stays as it is."
+                        + " replicas and disk class only with --recursive. Lowering the number asks for confirmation. The number of replicas and the disk options can be changed independently."
             },
             footer = {
                 "dbfs policy set /projects --replicas 3 --recursive",

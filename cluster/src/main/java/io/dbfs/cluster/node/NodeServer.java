@@ -127,8 +127,7 @@ public final class NodeServer implements AutoCloseable {
             store.close();
             throw failure;
         }
-        AuditLog audit = new AuditLog(
-                Optional.of(directory.resolve("audit.log")), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
+        AuditLog audit = AuditLog.inDataDirectory(directory.path(), InstantSource.system());
         NodeProcess process;
         try {
             process = new NodeProcess(new NodeParts(

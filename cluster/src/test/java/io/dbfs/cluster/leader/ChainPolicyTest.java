@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
+import io.dbfs.proto.DiskClass;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,22 @@ class ChainPolicyTest {
         assertTrue(first[1] > 2 * first[2], "seed " + SEED + ": " + Arrays.toString(first));
         assertTrue(first[2] > 2 * first[3], "seed " + SEED + ": " + Arrays.toString(first));
         assertTrue(first[3] > 0, "seed " + SEED + ": " + Arrays.toString(first));
+    }
+
+    @Test
+    void newChunksOverflowFromAFullClass() {
+        ChainPolicy onSsds = policy.preferring(DiskClass.DISK_SSD);
+        Candidate ssd = disk(1, DiskClass.DISK_SSD, GIB);
+        Candidate hdd = disk(3, DiskClass.DISK_HDD, 1000 * GIB);
+        for (long free : List.of(GIB, GIB / 10, 0L)) {
+            List<Candidate> disks = List.of(ssd, disk(2, DiskClass.DISK_SSD, free), hdd);
+            assertEquals(Set.of(1, free == GIB ? 2 : 3), ids(onSsds.choose(disks, 2, 2, CHUNK, Set.of(), "")));
+        }
+    }
+
+    private static Candidate disk(int id, DiskClass diskClass, long free) {
+        Candidate node = node(id, free, 0);
+        return new Candidate(id, node.address(), node.domain(), free, 0, diskClass, GIB);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
+import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.cluster.task.VerifyQueue;
@@ -25,6 +26,7 @@ import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
+import io.dbfs.proto.TaskKind;
 import io.dbfs.testing.Seeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -201,6 +203,29 @@ class RebalanceTest {
         assertEquals(120, run(90));
         assertEquals(List.of(0, 0, 60, 60), stored());
         assertEquals(0, planner.overflowed());
+    }
+
+    @Test
+    void migrationsAreListedAsTasks() {
+        useTwoClasses(DiskPolicy.newBuilder().setDiskClass(DiskClass.DISK_SSD));
+        stuck = true;
+        assertTrue(run(5) > 0);
+
+        try (ContentsView view = machine.view()) {
+            assertTrue(work.tasks(view, nodes, new LostChunks(node -> false)).getWaitingList().stream()
+                    .anyMatch(tasks -> tasks.getKind() == TaskKind.TASK_MIGRATE && tasks.getCount() == 40));
+        }
+    }
+
+    @Test
+    void readersLearnWhichReplicasAreSlowerThanAnother() {
+        useTwoClasses(DiskPolicy.newBuilder());
+        run(1);
+
+        assertEquals(
+                List.of(3), nodes.chunk(new ChunkId(2), LENGTH, List.of(3, 2)).getSlowReplicasList());
+        assertEquals(
+                List.of(), nodes.chunk(new ChunkId(2), LENGTH, List.of(3, 4)).getSlowReplicasList());
     }
 
     @Test

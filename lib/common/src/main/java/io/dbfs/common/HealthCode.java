@@ -141,12 +141,12 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),
             "chunks are stored on another disk class than their policy names",
-            "add disks of that class, on as many hosts as there are replicas, or change the policy; the chunks then move automatically"),
+            "see the space by class in dbfs status; add disks of the full class, on as many hosts as there are replicas, or change the policy; the chunks then move automatically"),
     DISK_FAILED(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,
             "a disk has been taken out of service",
-            "mount, repair or replace the disk; its chunks are re-replicated, and it returns to service when it works again"),
+            "mount, repair or replace the disk; any chunks on it are re-replicated, and it returns to service when it works again"),
     DISK_SLOW(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),

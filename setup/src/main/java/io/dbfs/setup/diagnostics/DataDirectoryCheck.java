@@ -2,6 +2,7 @@ package io.dbfs.setup.diagnostics;
 
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.daemon.process.User;
 import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,14 +40,32 @@ final class DataDirectoryCheck {
         }
         List<Diagnosis> results =
                 new ArrayList<>(unmounted(server.data()).map(List::of).orElseGet(() -> run(server.data())));
-        server.furtherDisks().forEach(disk -> results.add(unmounted(disk).orElseGet(() -> space(disk, disk))));
+        server.furtherDisks()
+                .forEach(disk ->
+                        results.add(unmounted(disk).or(() -> unwritable(disk)).orElseGet(() -> space(disk, disk))));
         return results;
     }
 
     private static Optional<Diagnosis> unmounted(Path disk) {
         return Files.notExists(disk.resolve(DataDirectory.LOCK_FILE))
-                ? Optional.of(Diagnosis.problem("disk " + disk, "not mounted", "mount the disk, or replace it"))
+                ? Optional.of(Diagnosis.problem(
+                        "disk " + disk,
+                        "not mounted, or empty",
+                        "mount the disk; if it is a new one, remove and detach the old node first"))
                 : Optional.empty();
+    }
+
+    /** Only root is expected to have write permission. */
+    private static Optional<Diagnosis> unwritable(Path disk) {
+        try {
+            if (User.isRoot()) {
+                Files.delete(Files.createTempFile(disk, ".dbfs-doctor", ""));
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    Diagnosis.problem("disk " + disk, "not writable: " + e.getMessage(), "repair or replace the disk"));
+        }
     }
 
     List<Diagnosis> run(Path data) {
@@ -66,10 +85,10 @@ final class DataDirectoryCheck {
             String detail = Quantities.describeBytes(disk.usableBytes()) + " free of "
                     + Quantities.describeBytes(disk.totalBytes());
             if (disk.usableBytes() < SPACE_NONE_BYTES) {
-                return Diagnosis.problem(subject, detail, "free up space, or set `data` to another disk");
+                return Diagnosis.problem(subject, detail, "free up space, or use another disk");
             }
             return disk.usableBytes() < SPACE_LOW_BYTES
-                    ? Diagnosis.warning(subject, detail, "set `data` to a larger disk")
+                    ? Diagnosis.warning(subject, detail, "use a larger disk")
                     : Diagnosis.ok(subject, detail);
         } catch (IOException e) {
             return Diagnosis.problem(subject, String.valueOf(e.getMessage()), "check the disk");

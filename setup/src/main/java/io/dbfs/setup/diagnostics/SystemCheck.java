@@ -25,7 +25,7 @@ final class SystemCheck {
 
     /** Whether a process of a system answers at this "host:port". */
     static boolean answers(String address) {
-        try (AdminClient admin = HostCertificate.select(List.of(address)).connect(TIMEOUT, null)) {
+        try (AdminClient admin = HostCertificate.forDiagnosis(List.of(address)).connect(TIMEOUT, null)) {
             return !admin.access()
                     .each(List.of(address), WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .isEmpty();
@@ -38,7 +38,7 @@ final class SystemCheck {
             return List.of(Diagnosis.ok("system", "this host has not joined a system (see: dbfs init, dbfs join)"));
         }
         List<Diagnosis> found = new ArrayList<>();
-        try (AdminClient admin = HostCertificate.select(supernodes).connect(TIMEOUT, null)) {
+        try (AdminClient admin = HostCertificate.forDiagnosis(supernodes).connect(TIMEOUT, null)) {
             Set<String> reached = admin.access()
                     .each(supernodes, WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .keySet();

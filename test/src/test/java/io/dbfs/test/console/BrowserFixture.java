@@ -34,7 +34,8 @@ abstract class BrowserFixture {
 
     @BeforeAll
     static void start() throws IOException {
-        system = Deployment.start(directory, 1, 3);
+        system = Deployment.startWithSettings(
+                directory, 3, node -> "disk_class: " + (node.equals("main3") ? "hdd" : "ssd"));
         token = system.token("token", "create", "--role", "admin", "--uses", "100");
         Shell.run(
                 system.mount(),

@@ -210,6 +210,13 @@ final class ConsoleBrowserIT extends BrowserFixture {
     }
 
     @Test
+    void theSpaceOfEachDiskClassIsShown() {
+        show("nodes");
+        browser.await("/ssd: [1-9].* free of .*; hdd: .* free of /.test(document.querySelector('main').innerText)");
+        assertEquals(List.of(), browser.takeProblems());
+    }
+
+    @Test
     void aSilentNodeIsShownWithinSeconds() {
         ServerProcess node = system.followingNode();
         show("nodes");

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -95,8 +96,14 @@ public final class Deployment implements AutoCloseable {
 
     /** Starts one supernode process and one cluster, whose nodes each claim to be on a host of their own. */
     public static Deployment startOnSeparateHosts(Path directory, int nodes) throws IOException {
+        return startWithSettings(directory, nodes, node -> "host: " + node);
+    }
+
+    /** Starts one supernode process and one cluster, whose nodes get further settings by their names. */
+    public static Deployment startWithSettings(Path directory, int nodes, UnaryOperator<String> settings)
+            throws IOException {
         Deployment deployment = new Deployment(directory, 1, List.of(), nodes, List.of(), true);
-        List<Server> unused = deployment.system.addCluster("main", nodes, node -> "host: " + node);
+        List<Server> unused = deployment.system.addCluster("main", nodes, settings);
         return started(deployment);
     }
 

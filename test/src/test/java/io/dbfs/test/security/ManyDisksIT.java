@@ -25,13 +25,14 @@ final class ManyDisksIT {
     @TempDir
     static Path directory;
 
+    private static List<DiskHost> hosts;
     private static DiskHost first;
     private static DiskHost second;
 
     @BeforeAll
     @Timeout(900)
     static void createSystem() throws IOException {
-        List<DiskHost> hosts = NETWORK.start(directory, "a", "b", "c").stream()
+        hosts = NETWORK.start(directory, "a", "b", "c").stream()
                 .map(DiskHost::new)
                 .toList();
         first = hosts.get(0);
@@ -75,11 +76,17 @@ final class ManyDisksIT {
         second.format("added");
         second.dbfs("node add @added");
         first.awaitNodes(7, ":7500 .* healthy +storage ");
+        assertTrue(first.dbfs("node list").matches("(?s).* b-disk2 .* b-disk3 .* c .*"));
+        assertTrue(first.dbfs("status").matches("(?s).* b-disk2 .* b-disk3 .* c .*"));
         write("spread");
         assertEquals(1, second.network().tryDbfs("node", "detach", "b-disk3").status());
         first.dbfs("node drain b-disk3 --wait");
         first.dbfs("node remove b-disk3");
         second.dbfs("node detach b-disk3");
+        assertTrue(second.network()
+                .tryDbfs("node", "add", DiskHost.DISKS + "added")
+                .err()
+                .contains("to reuse the disk"));
         second.run("umount added");
         verify("spread");
         assertEquals(1, processes.size());
@@ -90,6 +97,11 @@ final class ManyDisksIT {
     void dataIsPlacedByClassAndMovesWithAge() {
         first.onMount("mkdir hot; sync hot");
         first.dbfs("policy set /hot --replicas 3");
+        assertEquals(
+                2,
+                first.network()
+                        .tryDbfs("policy set /hot --class ssd --move-to ssd --after 1d".split(" "))
+                        .status());
         first.dbfs("policy set /hot --class ssd --move-to hdd --after 7d");
         write("hot/file");
         String placed = first.dbfs("why /hot/file");
@@ -106,9 +118,63 @@ final class ManyDisksIT {
         first.onMount("[ $(stat -f -c %b hot) -lt $(($(stat -f -c %b .) / 2)) ]");
     }
 
-    private static void survives(String file, String fault, String finding) {
+    @Test
+    void smallFilesAreStoredOnSsdsWithoutAPolicy() {
+        first.onMount("mkdir small; for i in $(seq 20); do seq 10000 >small/$i; done; sync small/*");
+
+        for (int file : List.of(5, 10, 15)) {
+            first.await("why /small/" + file, why -> why.contains(", ssd)") && !why.contains(", hdd)"));
+        }
+    }
+
+    @Test
+    void aHostWithoutACertificateForCommandsIsToldSo() {
+        assertTrue(second.network().tryDbfs("node", "list").err().contains("only the certificates of a storage node"));
+    }
+
+    @Test
+    void commandsSelectAllDisksOfAHost() {
+        write("drained");
+        assertTrue(first.dbfs("whatif --lose b").contains("without b, b-disk1, b-disk2"));
+
+        first.dbfs("node drain b --all-disks --wait");
+        first.awaitNodes(3, " b(-disk[12])? .* drained ");
+        verify("drained");
+        first.dbfs("node undrain b --all-disks");
+    }
+
+    @Test
+    void aMetadataDiskThatHangsOnTheLeaderFailsAlone() {
+        String name = first.dbfs("node list")
+                .lines()
+                .filter(line -> line.contains(" leader "))
+                .findFirst()
+                .orElseThrow()
+                .strip()
+                .split(" +", -1)[1];
+        DiskHost leader = hosts.get(name.charAt(0) - 'a');
+        try {
+            survives(leader, "metadata-hang", "fsfreeze -f metadata", name + ": .* not responding");
+        } finally {
+            leader.run("fsfreeze -u metadata");
+        }
+        awaitHealth();
+    }
+
+    @Test
+    void aMetadataDiskWithErrorsFailsAlone() throws IOException {
+        survives(second, "metadata-errors", ImageDisks.shutdown("metadata"), "b: /var/lib/dbfs/metadata");
+
+        second.killStorage();
+        second.run("umount metadata");
+        second.mount("metadata");
+        second.startStorage();
+        awaitHealth();
+    }
+
+    private static void survives(DiskHost host, String file, String fault, String finding) {
         write(file);
-        second.run(fault);
+        host.run(fault);
         write(file + "-later");
         first.await("health", Pattern.compile("DISK_FAILED +node " + finding).asPredicate());
         first.awaitNodes(1, " DEAD ");
@@ -120,8 +186,15 @@ final class ManyDisksIT {
 
     @Test
     void aDiskWithErrorsFailsAloneAndReturnsAfterItsRepair() {
-        survives("errors", ImageDisks.shutdown("slow"), "b-disk2: /var/lib/dbfs/slow \\(/dev/loop");
+        survives(second, "errors", ImageDisks.shutdown("slow"), "b-disk2: /var/lib/dbfs/slow \\(/dev/loop");
+        assertTrue(first.dbfs("node list").contains("Disk b-disk2 is out of service"));
+        String diagnosis = second.network().tryDbfs("doctor").out();
+        assertTrue(diagnosis.contains("not writable") && diagnosis.contains("in use by a dbfs server"), diagnosis);
         second.run("umount slow");
+        assertTrue(second.network()
+                .tryDbfs("node", "add", DiskHost.DISKS + "slow")
+                .err()
+                .contains("mount it, or first remove"));
         first.await("health", findings -> findings.contains("not mounted"));
         assertEquals("", second.run("ls -A slow"));
         second.mount("slow");
@@ -131,7 +204,7 @@ final class ManyDisksIT {
     @Test
     void aDiskThatHangsFailsAlone() {
         try {
-            survives("hang", "fsfreeze -f fast", "b-disk1: .* not responding");
+            survives(second, "hang", "fsfreeze -f fast", "b-disk1: .* not responding");
         } finally {
             second.run("fsfreeze -u fast");
         }

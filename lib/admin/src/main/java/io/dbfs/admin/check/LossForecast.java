@@ -12,6 +12,7 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.LostChunk;
+import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.rpc.HostPort;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,13 +50,12 @@ record LossForecast(SystemAccess system, Progress progress) {
             }
         }
         Map<ClusterStatus, List<ClusterNode>> lost = new LinkedHashMap<>();
+        Predicate<ClusterNode> isLost = selection(all, names);
         all.stream()
-                .filter(node -> names.stream().anyMatch(name -> isNamed(node, name)))
+                .filter(isLost)
                 .forEach(node -> lost.computeIfAbsent(node.cluster(), cluster -> new ArrayList<>())
                         .add(node));
-        List<ClusterNode> left = all.stream()
-                .filter(node -> names.stream().noneMatch(name -> isNamed(node, name)))
-                .toList();
+        List<ClusterNode> left = all.stream().filter(isLost.negate()).toList();
         SupernodeLoss supernode =
                 SupernodeLoss.of(processes, process -> names.stream().anyMatch(name -> isNamed(process, name, all)));
         return new Forecast(
@@ -83,6 +84,17 @@ record LossForecast(SystemAccess system, Progress progress) {
     private static boolean isSame(ClusterNode first, ClusterNode second) {
         return first.cluster().getClusterId() == second.cluster().getClusterId()
                 && first.name().equals(second.name());
+    }
+
+    /** A node that stores only metadata is named after its host, so its name selects all disks of its process. */
+    private static Predicate<ClusterNode> selection(List<ClusterNode> all, List<String> names) {
+        Set<String> processes = all.stream()
+                .map(node -> node.listed().getRecord())
+                .filter(node -> node.getDisk().getMetadataOnly() && names.contains(node.getName()))
+                .map(NodeRecord::getAddress)
+                .collect(Collectors.toSet());
+        return node -> processes.contains(node.listed().getRecord().getAddress())
+                || names.stream().anyMatch(name -> isNamed(node, name));
     }
 
     private static Stream<String> namesOf(ClusterNode node) {
@@ -119,11 +131,14 @@ record LossForecast(SystemAccess system, Progress progress) {
             List<ClusterNode> left,
             boolean forGood,
             boolean supernodeKeepsQuorum) {
-        List<ClusterNode> others = left.stream()
+        List<ClusterNode> alive = left.stream()
                 .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
-                .filter(node -> node.listed().getHealth() != Health.DEAD
-                        && !node.listed().getRecord().getDisk().getMetadataOnly())
+                .filter(node -> node.listed().getHealth() != Health.DEAD)
                 .toList();
+        List<ClusterNode> others = alive.stream()
+                .filter(node -> !node.listed().getRecord().getDisk().getMetadataOnly())
+                .toList();
+        boolean losesMetadata = alive.stream().allMatch(node -> node.listed().getOutsideGroup());
         Set<Long> inodes = new LinkedHashSet<>();
         long lastCopies = 0;
         long bytesToCopy = 0;
@@ -149,7 +164,7 @@ record LossForecast(SystemAccess system, Progress progress) {
                 page.getKeepsMajority(),
                 paths(inodes.stream().limit(LossReport.FILES_MAX).toList()),
                 inodes.size() > LossReport.FILES_MAX,
-                others.isEmpty() ? cluster.getFigures().getFiles() : 0,
+                losesMetadata ? cluster.getFigures().getFiles() : 0,
                 lastCopies,
                 bytesToCopy,
                 others.stream()

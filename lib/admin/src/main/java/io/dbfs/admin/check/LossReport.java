@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     nodes are back
  * @param lostFiles paths of files of which a part would be lost; at most {@link #FILES_MAX}
  * @param moreFiles there are more such files
- * @param allFiles how many files the cluster has if none of its nodes is left: all are lost, also those whose contents
+ * @param allFiles how many files the cluster has if no replica of its metadata is left: all are lost, also those whose contents
  *     are in the metadata; otherwise 0
  * @param lastCopies chunks with one copy left
  * @param bytesToCopy that would have to be copied to restore the replica count

@@ -18,6 +18,7 @@ import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NodeState;
 import io.dbfs.proto.RetireReplicaRequest;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,10 @@ import java.util.stream.Collectors;
 
 /** Lists, drains and removes storage nodes. */
 public record NodeAdmin(SystemAccess access) {
+    /** The nodes that may have metadata come last, so that their host keeps its vote if a disk cannot be drained. */
+    public static final Comparator<ClusterNode> DEPARTURE_ORDER =
+            Comparator.comparing(node -> node.listed().getRecord().getDisk().getChunksOnly() ? 0 : 1);
+
     /** The nodes of the selected clusters. */
     public List<ClusterNode> list() {
         return list(access.statusFromLeader());
@@ -90,13 +95,14 @@ public record NodeAdmin(SystemAccess access) {
                 DrainRequest.newBuilder().setNodeId(node.id()).build());
     }
 
-    /** Returns all nodes that run in the same process as this one, including itself. */
+    /** Returns all nodes that run in the same process as this one, including itself, in {@link #DEPARTURE_ORDER}. */
     public List<ClusterNode> ofProcess(ClusterNode node) {
         return in(node.cluster()).stream()
                 .filter(other -> other.getRecord()
                         .getAddress()
                         .equals(node.listed().getRecord().getAddress()))
                 .map(other -> new ClusterNode(node.cluster(), other))
+                .sorted(DEPARTURE_ORDER)
                 .toList();
     }
 

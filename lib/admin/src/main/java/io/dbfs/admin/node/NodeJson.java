@@ -3,6 +3,7 @@ package io.dbfs.admin.node;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.common.DiskClasses;
+import io.dbfs.common.DiskFaults;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.ListedNode;
@@ -42,6 +43,8 @@ public final class NodeJson {
         object.addProperty("metadata_only", disk.getMetadataOnly());
         object.addProperty("path", disk.getPath());
         object.addProperty("device", disk.getDevice());
+        object.addProperty(
+                "fault", DiskFaults.of(cluster).getOrDefault(node.getRecord().getName(), ""));
         cluster.getNodesList().stream()
                 .filter(known -> known.getNodeId() == node.getRecord().getNodeId() && known.hasLoad())
                 .findFirst()

@@ -2,7 +2,9 @@ package io.dbfs.admin.node;
 
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.common.DiskClasses;
+import io.dbfs.common.DiskFaults;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
@@ -81,6 +83,13 @@ public final class NodeText {
     public static String disk(DiskFacts disk) {
         String name = DiskClasses.text(disk.getDiskClass());
         return (name.isEmpty() ? "-" : name) + (disk.getMetadataOnly() ? " (metadata)" : "");
+    }
+
+    /** Returns a line for each disk that is out of service. */
+    public static String faults(ClusterStatus cluster) {
+        return DiskFaults.of(cluster).entrySet().stream()
+                .map(disk -> "Disk " + disk.getKey() + " is out of service: " + disk.getValue() + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Groups nodes by host, and otherwise keeps their order. */

@@ -1,6 +1,7 @@
 package io.dbfs.admin.status;
 
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ReplicaState;
@@ -8,13 +9,14 @@ import io.dbfs.rpc.HostPort;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The failures that a system survives at the moment.
  *
  * @param supernodeVoters the supernode processes that vote and are running
  * @param nodes the healthy nodes of the weakest cluster
- * @param nodeHosts the hosts of these nodes
+ * @param nodeHosts the hosts of these nodes, or those that can store metadata if they are fewer
  * @param replicas the number of replicas in that cluster
  */
 public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas, int fewestReplicas) {
@@ -37,18 +39,22 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
     }
 
     private static Resilience of(int voters, ClusterStatus cluster) {
-        List<String> hosts = cluster.getNodesList().stream()
-                .filter(node ->
-                        node.getHealth() == Health.HEALTHY && !node.getDisk().getMetadataOnly())
-                .map(node -> HostPort.parse(node.getAddress()).host())
-                .toList();
+        List<String> hosts = healthyHosts(cluster, disk -> !disk.getMetadataOnly());
+        List<String> metadataHosts = healthyHosts(cluster, disk -> !disk.getChunksOnly());
         int fewest = cluster.getFigures().getFewestReplicas();
         return new Resilience(
                 voters,
                 hosts.size(),
-                Set.copyOf(hosts).size(),
+                Math.min(Set.copyOf(hosts).size(), Set.copyOf(metadataHosts).size()),
                 cluster.getReplicas(),
                 fewest == 0 ? cluster.getReplicas() : fewest);
+    }
+
+    private static List<String> healthyHosts(ClusterStatus cluster, Predicate<DiskFacts> selected) {
+        return cluster.getNodesList().stream()
+                .filter(node -> node.getHealth() == Health.HEALTHY && selected.test(node.getDisk()))
+                .map(node -> HostPort.parse(node.getAddress()).host())
+                .toList();
     }
 
     /** Returns how many hosts can fail at once, whichever they are, without an outage or a loss of data. */

@@ -1,6 +1,7 @@
 package io.dbfs.support.audit;
 
 import com.google.gson.JsonObject;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.security.Callers;
@@ -64,6 +65,7 @@ public final class AuditLog implements AutoCloseable {
     private final AtomicLong lost = new AtomicLong();
     private final Optional<Path> file;
     private final long bytesMax;
+    private final boolean requiresMount;
     private final InstantSource clock;
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             1,
@@ -88,6 +90,16 @@ public final class AuditLog implements AutoCloseable {
      * @param bytesMax size of a file
      */
     public AuditLog(Optional<Path> file, long bytesMax, InstantSource clock) {
+        this(file, bytesMax, clock, false);
+    }
+
+    /** Returns a log that writes nothing while the disk of this data directory is unmounted. */
+    public static AuditLog inDataDirectory(Path data, InstantSource clock) {
+        return new AuditLog(Optional.of(data.resolve(FILE)), DEFAULT_BYTES_MAX, clock, true);
+    }
+
+    private AuditLog(Optional<Path> file, long bytesMax, InstantSource clock, boolean requiresMount) {
+        this.requiresMount = requiresMount;
         this.file = file;
         this.bytesMax = bytesMax;
         this.clock = clock;
@@ -184,6 +196,9 @@ public final class AuditLog implements AutoCloseable {
 
     private void write(Path path, String line) {
         try {
+            if (requiresMount) {
+                DataDirectory.requireMounted(path.resolveSibling(""));
+            }
             if (Files.exists(path) && Files.size(path) + line.length() > bytesMax) {
                 rotate(path);
             }

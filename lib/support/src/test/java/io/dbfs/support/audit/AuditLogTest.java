@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.support.audit.AuditLog.Source;
@@ -95,5 +96,19 @@ class AuditLogTest {
             log.addOnce(interval, ADMIN, "call", "Names/Execute", "refused");
         }
         assertEquals(3, lines("audit.log").size());
+    }
+
+    @Test
+    void nothingIsWrittenUnderneathAnUnmountedDisk() throws IOException {
+        try (AuditLog log = AuditLog.inDataDirectory(directory, () -> now)) {
+            log.add(ADMIN, "drain", "node/a", "done");
+        }
+        assertFalse(Files.exists(directory.resolve(AuditLog.FILE)));
+
+        Files.createFile(directory.resolve(DataDirectory.LOCK_FILE));
+        try (AuditLog log = AuditLog.inDataDirectory(directory, () -> now)) {
+            log.add(ADMIN, "drain", "node/a", "done");
+        }
+        assertEquals(1, lines(AuditLog.FILE).size());
     }
 }
