@@ -13,6 +13,7 @@ import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.host.FileUsers;
 import io.dbfs.host.Launcher;
 import io.dbfs.machine.FeatureLevel;
@@ -75,8 +76,12 @@ public record HostDisks(Path config, PrintWriter out) {
 
     private static boolean isFinalized(StorageProcess process) throws IOException {
         try (AdminClient admin = process.connect()) {
-            return admin.statusFromLeader().getFeatureLevel() >= FeatureLevel.RELEASE_0_4;
+            return supportsFurtherDisks(admin);
         }
+    }
+
+    static boolean supportsFurtherDisks(AdminClient admin) {
+        return admin.statusFromLeader().getFeatureLevel() >= FeatureLevel.RELEASE_0_4;
     }
 
     /**
@@ -163,6 +168,11 @@ public record HostDisks(Path config, PrintWriter out) {
     private static String chooseName(
             NodeConfig process, Path disk, @Nullable String given, Set<String> taken, List<String> inCluster)
             throws IOException {
+        if (SystemIdentity.conflict(
+                DirectoryLabel.SYSTEM.read(disk), DirectoryLabel.SYSTEM.read(process.dataDirectory()))) {
+            throw CommandFailure.usage(
+                    disk + " has the data of another DBFS system; check that the correct disk is mounted");
+        }
         if (Vault.isAt(disk) && given == null) {
             throw CommandFailure.usage(disk + " is encrypted (expected: --name with the name that its node had)");
         }
@@ -180,7 +190,7 @@ public record HostDisks(Path config, PrintWriter out) {
         }
         if (NodeServer.wasInService(disk) && !inCluster.isEmpty() && !inCluster.contains(name)) {
             throw CommandFailure.usage(disk + " has the files of node " + name
-                    + ", which is not in this cluster; to reuse the disk, delete them");
+                    + ", which is not in this cluster; if you have removed that node, delete them to reuse the disk");
         }
         if (!taken.add(name) || (owner.isEmpty() && !Vault.isAt(disk) && inCluster.contains(name))) {
             throw CommandFailure.usage("a node is already named " + name + " (expected: another --name)");

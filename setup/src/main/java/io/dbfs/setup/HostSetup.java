@@ -10,7 +10,6 @@ import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.HostCertificate;
 import io.dbfs.host.Launcher;
-import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.server.NodeSettings;
@@ -208,7 +207,7 @@ public final class HostSetup {
     private void requireFinalizedUpgrade(List<String> supernodes) throws IOException {
         try (AdminClient admin =
                 new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.NODE))) {
-            if (admin.statusFromLeader().getFeatureLevel() < FeatureLevel.RELEASE_0_4) {
+            if (!HostDisks.supportsFurtherDisks(admin)) {
                 throw CommandFailure.failed(
                         "--disk requires a finalized upgrade; run `dbfs upgrade finalize`, and repeat the command");
             }

@@ -67,13 +67,13 @@ public record ServerRestore(
                     + " predates `dbfs upgrade finalize`, and needs a process for each disk; delete `disks` from "
                     + server.path() + ", remove the suffix `.merged` from the other files, and restore them too");
         }
+        if (recovery.isEmpty() || server.disks().isEmpty()) {
+            return;
+        }
+        BackupSecrets secrets = BackupSecrets.read(backup, recovery.get());
         for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
-            if (recovery.isPresent()
-                    && Vault.isAt(disk.getValue().path())
-                    && BackupSecrets.read(backup, recovery.get())
-                            .security()
-                            .nodeKeys(disk.getKey())
-                            .isEmpty()) {
+            if (Vault.isAt(disk.getValue().path())
+                    && secrets.security().nodeKeys(disk.getKey()).isEmpty()) {
                 throw new DataDirectoryException(
                         "the backup has no key for " + disk.getValue().path()
                                 + "; use a later backup, or give up the chunks on this disk with: dbfs node detach --force "

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DirectoryLabel;
 import io.dbfs.daemon.process.User;
 import io.dbfs.proto.DiskClass;
 import io.dbfs.server.NodeSettings;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -171,5 +173,19 @@ final class NewDiskTest {
         CommandFailure failure =
                 assertThrows(CommandFailure.class, () -> add(Path.of("hdd:" + directory.resolve("first"))));
         assertTrue(String.valueOf(failure.getMessage()).contains("set `disk_class`"));
+    }
+
+    @Test
+    void aDiskOfAnotherSystemIsRefused() throws IOException {
+        Path foreign = directory.resolve("foreign");
+        HostDisks.mark(foreign);
+        DirectoryLabel.OWNER.write(foreign, "main/b-disk2");
+        DirectoryLabel.SYSTEM.write(foreign, new UUID(1, 1).toString());
+        DirectoryLabel.SYSTEM.write(directory.resolve("first"), new UUID(2, 2).toString());
+
+        CommandFailure failure = assertThrows(CommandFailure.class, () -> addToProcess(foreign.toString()));
+
+        assertTrue(String.valueOf(failure.getMessage()).contains("another DBFS system"), failure.getMessage());
+        assertEquals(List.of(), NodeSettings.disks(directory.resolve("disk1.yaml")));
     }
 }

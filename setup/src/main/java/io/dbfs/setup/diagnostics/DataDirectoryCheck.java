@@ -2,7 +2,6 @@ package io.dbfs.setup.diagnostics;
 
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.User;
 import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,8 +40,8 @@ final class DataDirectoryCheck {
         List<Diagnosis> results =
                 new ArrayList<>(unmounted(server.data()).map(List::of).orElseGet(() -> run(server.data())));
         server.furtherDisks()
-                .forEach(disk ->
-                        results.add(unmounted(disk).or(() -> unwritable(disk)).orElseGet(() -> space(disk, disk))));
+                .forEach(disk -> results.add(
+                        unmounted(disk).or(() -> WriteProbe.run(disk)).orElseGet(() -> space(disk, disk))));
         return results;
     }
 
@@ -55,19 +54,6 @@ final class DataDirectoryCheck {
                 : Optional.empty();
     }
 
-    /** Only root is expected to have write permission. */
-    private static Optional<Diagnosis> unwritable(Path disk) {
-        try {
-            if (User.isRoot()) {
-                Files.delete(Files.createTempFile(disk, ".dbfs-doctor", ""));
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(
-                    Diagnosis.problem("disk " + disk, "not writable: " + e.getMessage(), "repair or replace the disk"));
-        }
-    }
-
     List<Diagnosis> run(Path data) {
         Path existing = data.toAbsolutePath();
         for (Path parent = existing.getParent();
@@ -75,7 +61,8 @@ final class DataDirectoryCheck {
                 parent = parent.getParent()) {
             existing = parent;
         }
-        return List.of(space(data, existing), syncs(data, existing));
+        Optional<Diagnosis> fault = WriteProbe.run(existing);
+        return fault.isPresent() ? List.of(fault.get()) : List.of(space(data, existing), syncs(data, existing));
     }
 
     private static Diagnosis space(Path data, Path existing) {

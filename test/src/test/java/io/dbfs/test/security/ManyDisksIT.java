@@ -32,12 +32,12 @@ final class ManyDisksIT {
     @BeforeAll
     @Timeout(900)
     static void createSystem() throws IOException {
-        hosts = NETWORK.start(directory, "a", "b", "c").stream()
+        hosts = NETWORK.start(directory, "a", "b", "c", "d").stream()
                 .map(DiskHost::new)
                 .toList();
         first = hosts.get(0);
         second = hosts.get(1);
-        for (DiskHost host : hosts) {
+        for (DiskHost host : hosts.subList(0, 3)) {
             host.format("metadata", "fast", "slow");
             String setup =
                     (host.equals(first) ? "init" : "join " + HostNetwork.token(first.dbfs("token create --role node")))
@@ -91,6 +91,22 @@ final class ManyDisksIT {
         verify("spread");
         assertEquals(1, processes.size());
         assertEquals(processes, second.storageProcesses());
+    }
+
+    @Test
+    void aHostLeavesWithAllOfItsDisks() {
+        DiskHost fourth = hosts.get(3);
+        fourth.format("metadata", "fast", "slow");
+        fourth.dbfs(
+                "join " + HostNetwork.token(first.dbfs("token create --role node")) + " --disk @fast --disk hdd:@slow");
+        first.awaitNodes(NODES + 3, " healthy ");
+        write("left");
+
+        fourth.dbfs("leave");
+
+        first.awaitNodes(0, " d(-disk[12])? ");
+        assertEquals(List.of(), fourth.storageProcesses());
+        verify("left");
     }
 
     @Test
@@ -205,6 +221,8 @@ final class ManyDisksIT {
     void aDiskThatHangsFailsAlone() {
         try {
             survives(second, "hang", "fsfreeze -f fast", "b-disk1: .* not responding");
+            String diagnosis = second.network().tryDbfs("doctor").out();
+            assertTrue(diagnosis.contains("no response to a write"), diagnosis);
         } finally {
             second.run("fsfreeze -u fast");
         }
@@ -242,6 +260,8 @@ final class ManyDisksIT {
                     Pattern.compile("DISK_FULL +node b-disk2.*/var/lib/dbfs/slow \\(/dev/loop")
                             .asPredicate());
             first.awaitNodes(2, " b-disk[12] .* healthy ");
+            String diagnosis = second.network().tryDbfs("doctor").out();
+            assertTrue(diagnosis.contains("free up space") && !diagnosis.contains("kernel log"), diagnosis);
             write("full");
             verify("before-full");
         } finally {
