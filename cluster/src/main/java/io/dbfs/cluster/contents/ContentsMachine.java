@@ -85,6 +85,7 @@ public final class ContentsMachine implements StateMachine {
         if (changes.at().level() >= FeatureLevel.RELEASE_0_4) {
             // A mount that could renew its lease would keep using delegations that the backup does not have.
             LockTables.clear(changes);
+            ReplicaCommands.restored(state);
         }
         state.flush();
     }

@@ -7,6 +7,8 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ConfirmDropped;
 import io.dbfs.proto.RefreshChunks;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Commands that change which node holds which chunk. */
 final class ReplicaCommands {
@@ -32,5 +34,20 @@ final class ReplicaCommands {
         command.getChunkIdsList()
                 .forEach(chunk -> ContentsTables.DROPS.remove(
                         state.changes(), new NodeChunk(command.getNodeId(), new ChunkId(chunk))));
+    }
+
+    /**
+     * Cancels the pending deletions of chunks that are still in use. A replica may have moved back to its node after the backup.
+     * The next audit of the node finds it.
+     */
+    static void restored(ContentsState state) {
+        List<NodeChunk> inUse = new ArrayList<>();
+        ContentsTables.DROPS.scan(state.changes(), drop -> {
+            if (ContentsTables.CHUNKS.get(state.changes(), drop.chunk()).isPresent()) {
+                inUse.add(drop);
+            }
+            return true;
+        });
+        inUse.forEach(drop -> ContentsTables.DROPS.remove(state.changes(), drop));
     }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.ChunkId;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.runtime.RestoredState;
 import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ChunkSlice;
@@ -132,5 +134,18 @@ class DamagedReplicaTest {
             view.drops(node, chunk -> all.add(chunk.value()));
         }
         return all;
+    }
+
+    @Test
+    void aRestoreCancelsTheDeletionOfReplicasThatMayHaveMovedBack() {
+        long unknown = 99;
+        machine.raise(FeatureLevel.RELEASE_0_4);
+        change(1, List.of(unknown), List.of(CHUNK), List.of());
+        change(3, List.of(CHUNK), List.of(), List.of());
+        assertEquals(List.of(CHUNK, unknown), drops(1));
+
+        RestoredState.complete(new ContentsMachine(), machine.store, machine.store.appliedIndex(), 1);
+
+        assertEquals(List.of(unknown), drops(1));
     }
 }
