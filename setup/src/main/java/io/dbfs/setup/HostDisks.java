@@ -22,6 +22,7 @@ import io.dbfs.server.encryption.EncryptionMark;
 import io.dbfs.server.encryption.Vault;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public record HostDisks(Path config, PrintWriter out) {
                 first.services().start(first.file());
             }
             try (AdminClient admin = first.connect()) {
+                requireSameSystem(shared, admin.statusFromLeader().getSystemId());
                 List<String> known = admin.nodes().in(first.cluster(admin)).stream()
                         .map(node -> node.getRecord().getName())
                         .toList();
@@ -98,6 +100,7 @@ public record HostDisks(Path config, PrintWriter out) {
         List<DiskArgument> unlisted =
                 disks.stream().filter(disk -> !entries.containsKey(disk.path())).toList();
         requireUsable(unlisted, process.file());
+        requireSameSystem(unlisted, DirectoryLabel.SYSTEM.read(process.config().dataDirectory()));
         Set<String> taken = new HashSet<>();
         StorageProcess.find(config, out)
                 .forEach(other -> taken.addAll(other.file().nodeNames()));
@@ -160,6 +163,17 @@ public record HostDisks(Path config, PrintWriter out) {
         }
     }
 
+    /** Fails if a disk has the data of a system with another ID. */
+    static void requireSameSystem(List<DiskArgument> disks, String systemId) throws IOException {
+        for (DiskArgument disk : disks) {
+            if (Files.isDirectory(disk.path())
+                    && SystemIdentity.conflict(DirectoryLabel.SYSTEM.read(disk.path()), systemId)) {
+                throw CommandFailure.usage(
+                        disk.path() + " has the data of another DBFS system; check that the correct disk is mounted");
+            }
+        }
+    }
+
     static String defaultName(String firstNode, int number) {
         return firstNode.replaceFirst("-disk[0-9]+$", "") + "-disk" + number;
     }
@@ -168,11 +182,7 @@ public record HostDisks(Path config, PrintWriter out) {
     private static String chooseName(
             NodeConfig process, Path disk, @Nullable String given, Set<String> taken, List<String> inCluster)
             throws IOException {
-        if (SystemIdentity.conflict(
-                DirectoryLabel.SYSTEM.read(disk), DirectoryLabel.SYSTEM.read(process.dataDirectory()))) {
-            throw CommandFailure.usage(
-                    disk + " has the data of another DBFS system; check that the correct disk is mounted");
-        }
+
         if (Vault.isAt(disk) && given == null) {
             throw CommandFailure.usage(disk + " is encrypted (expected: --name with the name that its node had)");
         }

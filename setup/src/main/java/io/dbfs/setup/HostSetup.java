@@ -167,7 +167,7 @@ public final class HostSetup {
         }
         List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
         if (!plan.disks().isEmpty() && Files.notExists(plan.nodeFile())) {
-            requireFinalizedUpgrade(supernodes);
+            requireAcceptableDisks(supernodes);
         }
         // A supernode host must be able to administer the system when the other hosts are gone.
         List<String> known = Stream.concat(
@@ -204,13 +204,14 @@ public final class HostSetup {
         }
     }
 
-    private void requireFinalizedUpgrade(List<String> supernodes) throws IOException {
+    private void requireAcceptableDisks(List<String> supernodes) throws IOException {
         try (AdminClient admin =
                 new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.NODE))) {
             if (!HostDisks.supportsFurtherDisks(admin)) {
                 throw CommandFailure.failed(
                         "--disk requires a finalized upgrade; run `dbfs upgrade finalize`, and repeat the command");
             }
+            HostDisks.requireSameSystem(plan.disks(), admin.statusFromLeader().getSystemId());
         }
     }
 

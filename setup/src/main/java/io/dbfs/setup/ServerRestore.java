@@ -86,8 +86,10 @@ public record ServerRestore(
     public boolean restore(ServerFile server) throws IOException {
         check(server);
         boolean ofUnit = UnitUser.owns(server.data());
-        boolean restored = recovery.isPresent()
-                ? restoreEncrypted(server, recovery.get())
+        Optional<BackupSecrets> secrets =
+                recovery.isPresent() ? Optional.of(BackupSecrets.read(backup, recovery.get())) : Optional.empty();
+        boolean restored = secrets.isPresent()
+                ? restoreEncrypted(server, recovery.orElseThrow(), secrets.get())
                 : server.unlocked(directory -> load(server, directory));
         if (ofUnit) {
             UnitUser.give(server.data());
@@ -95,12 +97,11 @@ public record ServerRestore(
                 server.key().giveToUnit();
             }
         }
-        restoreDisks(server);
+        restoreDisks(server, secrets);
         return restored;
     }
 
-    private boolean restoreEncrypted(ServerFile server, RecoveryKey key) throws IOException {
-        BackupSecrets secrets = BackupSecrets.read(backup, key);
+    private boolean restoreEncrypted(ServerFile server, RecoveryKey key, BackupSecrets secrets) throws IOException {
         SecurityDirectory certificates = server.requireCertificates();
         for (Role role : server.role() == Role.NODE ? List.of(Role.NODE, Role.GATEWAY) : List.of(Role.SUPERNODE)) {
             secrets.equip(certificates, role, hostName, InstantSource.system().instant());
@@ -125,13 +126,13 @@ public record ServerRestore(
         }
     }
 
-    private void restoreDisks(ServerFile server) throws IOException {
+    private void restoreDisks(ServerFile server, Optional<BackupSecrets> secrets) throws IOException {
         for (Map.Entry<String, DiskConfig> disk : server.disks().entrySet()) {
             Path path = disk.getValue().path();
             boolean ofUnit = UnitUser.owns(path);
             if (recovery.isPresent() && Vault.isAt(path)) {
                 try (Vault vault = new KeyRecovery(recovery.get())
-                        .restoreNode(path, disk.getKey(), BackupSecrets.read(backup, recovery.get()))
+                        .restoreNode(path, disk.getKey(), secrets.orElseThrow())
                         .orElseThrow()) {
                     NodeServer.restoreDisk(vault.contents());
                 }

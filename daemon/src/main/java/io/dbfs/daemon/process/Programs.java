@@ -24,7 +24,10 @@ public final class Programs {
         try {
             if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new Result(ExitCode.FAILED, command[0] + " did not exit within " + timeoutSeconds + " s");
+                return new Result(
+                        ExitCode.FAILED,
+                        command[0] + " did not exit within " + timeoutSeconds + " s",
+                        /* timedOut= */ true);
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Result(process.exitValue(), output);
@@ -41,7 +44,12 @@ public final class Programs {
     }
 
     /** The exit status and output of a program. */
-    public record Result(int exitCode, String output) {
+    public record Result(int exitCode, String output, boolean timedOut) {
+        /** The result of a program that has exited. */
+        public Result(int exitCode, String output) {
+            this(exitCode, output, /* timedOut= */ false);
+        }
+
         public String firstLine() {
             return output.lines().findFirst().orElse("status " + exitCode);
         }

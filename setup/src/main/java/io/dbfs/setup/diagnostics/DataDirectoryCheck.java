@@ -38,31 +38,39 @@ final class DataDirectoryCheck {
             return run(server.data());
         }
         List<Diagnosis> results =
-                new ArrayList<>(unmounted(server.data()).map(List::of).orElseGet(() -> run(server.data())));
+                new ArrayList<>(unavailable(server.data()).map(List::of).orElseGet(() -> run(server.data())));
         server.furtherDisks()
-                .forEach(disk -> results.add(
-                        unmounted(disk).or(() -> WriteProbe.run(disk)).orElseGet(() -> space(disk, disk))));
+                .forEach(disk -> results.add(unavailable(disk)
+                        .or(() -> DirectoryProbe.write("disk " + disk, disk))
+                        .orElseGet(() -> space(disk, disk))));
         return results;
     }
 
-    private static Optional<Diagnosis> unmounted(Path disk) {
-        return Files.notExists(disk.resolve(DataDirectory.LOCK_FILE))
-                ? Optional.of(Diagnosis.problem(
-                        "disk " + disk,
-                        "not mounted, or empty",
-                        "mount the disk; if it is a new one, remove and detach the old node first"))
-                : Optional.empty();
+    private static Optional<Diagnosis> unavailable(Path disk) {
+        Path lock = disk.resolve(DataDirectory.LOCK_FILE);
+        return DirectoryProbe.lookUp("disk " + disk, lock)
+                .or(() -> Files.notExists(lock)
+                        ? Optional.of(Diagnosis.problem(
+                                "disk " + disk,
+                                "not mounted, or empty",
+                                "mount the disk; if it is a new one, remove and detach the old node first"))
+                        : Optional.empty());
     }
 
     List<Diagnosis> run(Path data) {
+        Optional<Diagnosis> hung = DirectoryProbe.lookUp("space in " + data, data);
+        if (hung.isPresent()) {
+            Diagnosis space = hung.get();
+            return List.of(space, new Diagnosis("fsync in " + data, space.verdict(), space.detail(), space.remedy()));
+        }
         Path existing = data.toAbsolutePath();
         for (Path parent = existing.getParent();
                 parent != null && Files.notExists(existing);
                 parent = parent.getParent()) {
             existing = parent;
         }
-        Optional<Diagnosis> fault = WriteProbe.run(existing);
-        return fault.isPresent() ? List.of(fault.get()) : List.of(space(data, existing), syncs(data, existing));
+        Optional<Diagnosis> fault = DirectoryProbe.write("fsync in " + data, existing);
+        return List.of(space(data, existing), fault.isPresent() ? fault.get() : syncs(data, existing));
     }
 
     private static Diagnosis space(Path data, Path existing) {

@@ -132,4 +132,16 @@ final class DoctorChecksTest {
                 new DataDirectoryCheck(System::nanoTime)
                         .run(server).stream().map(Diagnosis::subject).toList());
     }
+
+    @Test
+    void aDirectoryThatIsNotWritableStillHasBothLines() throws IOException {
+        Path data = Files.createFile(directory.resolve("file"));
+
+        List<Diagnosis> results = new DataDirectoryCheck(System::nanoTime).run(data);
+
+        assertEquals(
+                List.of("space in " + data, "fsync in " + data),
+                results.stream().map(Diagnosis::subject).toList());
+        assertEquals(Verdict.PROBLEM, results.get(1).verdict());
+    }
 }

@@ -97,8 +97,17 @@ final class ManyDisksIT {
     void aHostLeavesWithAllOfItsDisks() {
         DiskHost fourth = hosts.get(3);
         fourth.format("metadata", "fast", "slow");
-        fourth.dbfs(
-                "join " + HostNetwork.token(first.dbfs("token create --role node")) + " --disk @fast --disk hdd:@slow");
+        String join =
+                "join " + HostNetwork.token(first.dbfs("token create --role node")) + " --disk @fast --disk hdd:@slow";
+        fourth.run("touch slow/LOCK; echo 00000000-0000-0000-0000-000000000001 > slow/SYSTEM");
+        String refusal = fourth.network()
+                .tryDbfs(join.replace("@fast", DiskHost.DISKS + "fast")
+                        .replace("@slow", DiskHost.DISKS + "slow")
+                        .split(" "))
+                .err();
+        assertTrue(refusal.contains("another DBFS system"), refusal);
+        fourth.run("rm slow/LOCK slow/SYSTEM");
+        fourth.dbfs(join);
         first.awaitNodes(NODES + 3, " healthy ");
         write("left");
 
