@@ -75,7 +75,7 @@ final class DurableCopiesTest {
     @Test
     void aChunkWhoseNodeDiedAfterItWasWrittenGetsAnotherCopy() {
         byte[] bytes = random(1 << 20);
-        silent.halfSynced(() -> mount.put("file", bytes));
+        silent.putHalfSynced(mount, "file", bytes);
         int victim = holder();
         system.cluster().kill(victim);
         Fd fd = mount.open("file", 0);
@@ -87,7 +87,11 @@ final class DurableCopiesTest {
     /** The first replica remains if the file needs only one, and the other node may have lost power. */
     @Test
     void aConfirmedReplicaIsRecordedFirst() {
-        silent.headUnsynced(() -> mount.put("file", random(1 << 20)));
+        mount.close(mount.create("file"));
+        Await.until("a chunk needs a confirmation, which a repeated upload does not", () -> {
+            silent.headUnsynced(() -> mount.overwrite("file", random(1 << 20)));
+            return !silent.reached().isEmpty();
+        });
         assertEquals(Set.of(system.firstReplicaOf(mount.inode("file"))), silent.reached());
     }
 
@@ -96,9 +100,11 @@ final class DurableCopiesTest {
         byte[] bytes = random(1 << 20);
         TestMount inner = mount.in("top").in("inner");
         Fd fd = inner.create("file");
-        inner.write(fd, 0, bytes);
         // The kernel releases a handle asynchronously, so the sync can arrive first.
-        silent.halfSynced(() -> mount.fileSystem.flush(fd.inode(), fd.handle()));
+        silent.halfSynced(() -> {
+            inner.write(fd, 0, bytes);
+            mount.fileSystem.flush(fd.inode(), fd.handle());
+        });
         assertEquals(1, silent.reached().size());
         mount.in("top").syncDirectory();
         assertTrue(silent.reached().size() >= 2, "nodes that have synced: " + silent.reached());
@@ -136,7 +142,7 @@ final class DurableCopiesTest {
     @Test
     void theChunksOfACloneGetAnotherCopyAsWell() {
         byte[] bytes = random(1 << 20);
-        silent.halfSynced(() -> mount.put("source", bytes));
+        silent.putHalfSynced(mount, "source", bytes);
         Fd source = mount.open("source", 0);
         Fd target = mount.create("target");
         mount.copy(source, 0, target, 0, bytes.length);
@@ -151,7 +157,7 @@ final class DurableCopiesTest {
 
     @Test
     void withoutASecondNodeFsyncFailsEveryTime() {
-        silent.halfSynced(() -> mount.put("file", random(1 << 20)));
+        silent.putHalfSynced(mount, "file", random(1 << 20));
         Fd fd = mount.open("file", 0);
         system.cluster().kill(2);
         system.cluster().kill(3);

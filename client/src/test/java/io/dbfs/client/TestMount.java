@@ -188,6 +188,12 @@ public final class TestMount {
         close(fd);
     }
 
+    void overwrite(String name, byte[] bytes) {
+        Fd fd = open(name, READ_WRITE);
+        write(fd, 0, bytes);
+        close(fd);
+    }
+
     byte[] get(String name) {
         Fd fd = open(name, 0);
         byte[] bytes = read(fd, 0, Math.toIntExact(stat(name).sizeBytes()) + 1);
