@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 
 /** The filesystem of one mount or gateway. It passes each operation to the component that implements it. */
 public final class DbfsFileSystem implements FileSystem {
@@ -66,7 +65,7 @@ public final class DbfsFileSystem implements FileSystem {
      */
     public static DbfsFileSystem connect(
             MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts) {
-        return connect(config, channels, HeapBudget.ofProcess(), store, restarts, System::nanoTime);
+        return connect(config, channels, HeapBudget.ofProcess(), store, restarts, MountTiming.DEFAULT);
     }
 
     static DbfsFileSystem connect(
@@ -75,8 +74,8 @@ public final class DbfsFileSystem implements FileSystem {
             HeapBudget budget,
             KeptStore store,
             Optional<Restarts> restarts,
-            LongSupplier leaseClock) {
-        MountConnection connection = MountConnection.open(config, channels, store, restarts, leaseClock);
+            MountTiming timing) {
+        MountConnection connection = MountConnection.open(config, channels, store, restarts, timing);
         MountAssembly mount = new MountAssembly(config, connection, budget, store);
         mount.start();
         return new DbfsFileSystem(mount);

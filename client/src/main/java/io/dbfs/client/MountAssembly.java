@@ -211,6 +211,7 @@ final class MountAssembly {
                 statistics::isReleasing,
                 this::runSoon,
                 config.operationTimeout(),
+                connection.timing().minUploadTimeout(),
                 TIME);
     }
 

@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,14 +47,17 @@ final class MountConnection implements AutoCloseable {
 
     private final @Nullable DirectoryLeases leases;
     private final KeptStore store;
+    private final MountTiming timing;
 
-    private MountConnection(MountConfig config, Channels channels, Connection connection, KeptStore store) {
+    private MountConnection(
+            MountConfig config, Channels channels, Connection connection, KeptStore store, MountTiming timing) {
         // A mount of an export takes no leases: clusters would require a capability for each new file, which only the
         // supernode can issue.
         this.leases = config.shipDelay().isZero() || channels.isLimited()
                 ? null
                 : leases(connection, config.shipDelay(), config, store);
         this.store = store;
+        this.timing = timing;
         this.channels = channels;
         this.connection = connection;
     }
@@ -68,11 +70,7 @@ final class MountConnection implements AutoCloseable {
 
     /** Opens the session of a mount. On failure, closes the channels. */
     static MountConnection open(
-            MountConfig config,
-            Channels channels,
-            KeptStore store,
-            Optional<Restarts> restarts,
-            LongSupplier leaseClock) {
+            MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts, MountTiming timing) {
         Connection connection;
         try {
             connection = Connection.open(
@@ -81,16 +79,20 @@ final class MountConnection implements AutoCloseable {
                     new MountIdentity(config.host(), config.mountPoint(), config.version(), restarts),
                     RetryPolicy.of(config.operationTimeout()),
                     store,
-                    leaseClock);
+                    timing.leaseClock());
         } catch (FsException e) {
             channels.close();
             throw e;
         }
-        return new MountConnection(config, channels, connection, store);
+        return new MountConnection(config, channels, connection, store, timing);
     }
 
     Connection system() {
         return connection;
+    }
+
+    MountTiming timing() {
+        return timing;
     }
 
     MountThreads threads() {

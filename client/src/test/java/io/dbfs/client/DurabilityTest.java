@@ -42,7 +42,7 @@ final class DurabilityTest {
 
     @Test
     void whatWasWrittenThroughAHandleClosedBeforeIsSynced() {
-        silent.putHalfSynced(mount, "file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         Fd fd = mount.open("file", 0);
         assertEquals(2L, fsync(mount, fd).get(SYNC), "one for each replica");
         assertEquals(Map.of(), fsync(mount, fd));
@@ -59,7 +59,7 @@ final class DurabilityTest {
                 () -> mount.fileSystem.sync(Caller.ROOT),
                 () -> mount.fileSystem.fsyncDirectory(Caller.ROOT, InodeId.ROOT, root, false));
         for (Runnable sync : syncs) {
-            silent.putHalfSynced(mount, "file" + syncs.indexOf(sync), CHUNK);
+            silent.halfSynced(() -> mount.put("file" + syncs.indexOf(sync), CHUNK));
             assertEquals(2L, mount.calls(sync).get(SYNC), "one for each replica");
             assertEquals(Map.of(), mount.calls(sync));
         }
@@ -67,7 +67,7 @@ final class DurabilityTest {
 
     @Test
     void whatAnotherMountWroteIsSynced() {
-        silent.putHalfSynced(mount, "file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         TestMount other = system.patientMount();
         Fd fd = other.open("file", 0);
         assertEquals(2L, fsync(other, fd).get(SYNC));
@@ -77,11 +77,13 @@ final class DurabilityTest {
 
     @Test
     void whatAnotherMountWritesWhileTheFileIsOpenHereIsSynced() {
-        silent.putHalfSynced(mount, "file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         TestMount other = system.patientMount();
         Fd fd = other.open("file", 0);
         other.fsync(fd);
-        silent.halfSynced(() -> mount.overwrite("file", CHUNK));
+        Fd writing = mount.open("file", TestMount.READ_WRITE);
+        mount.write(writing, 0, CHUNK);
+        silent.halfSynced(() -> mount.close(writing));
         Await.until("the change is visible", () -> fsync(other, fd).containsKey(SYNC));
         assertEquals(Map.of(), fsync(other, fd));
         other.close(fd);
@@ -107,7 +109,7 @@ final class DurabilityTest {
 
     @Test
     void theChunksOfACloneAreSynced() {
-        silent.putHalfSynced(mount, "source", CHUNK);
+        silent.halfSynced(() -> mount.put("source", CHUNK));
         Fd source = mount.open("source", 0);
         Fd target = mount.create("target");
         mount.copy(source, 0, target, 0, CHUNK.length);
@@ -119,7 +121,7 @@ final class DurabilityTest {
 
     @Test
     void aFileCutToNothingHasNothingToSync() {
-        silent.putHalfSynced(mount, "file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         Fd fd = mount.open("file", TestMount.READ_WRITE | TestMount.TRUNCATE);
         assertEquals(Map.of(), fsync(mount, fd));
         mount.close(fd);

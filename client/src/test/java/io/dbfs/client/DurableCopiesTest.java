@@ -75,7 +75,7 @@ final class DurableCopiesTest {
     @Test
     void aChunkWhoseNodeDiedAfterItWasWrittenGetsAnotherCopy() {
         byte[] bytes = random(1 << 20);
-        silent.putHalfSynced(mount, "file", bytes);
+        silent.halfSynced(() -> mount.put("file", bytes));
         int victim = holder();
         system.cluster().kill(victim);
         Fd fd = mount.open("file", 0);
@@ -87,11 +87,7 @@ final class DurableCopiesTest {
     /** The first replica remains if the file needs only one, and the other node may have lost power. */
     @Test
     void aConfirmedReplicaIsRecordedFirst() {
-        mount.close(mount.create("file"));
-        Await.until("a chunk needs a confirmation, which a repeated upload does not", () -> {
-            silent.headUnsynced(() -> mount.overwrite("file", random(1 << 20)));
-            return !silent.reached().isEmpty();
-        });
+        silent.headUnsynced(() -> mount.put("file", random(1 << 20)));
         assertEquals(Set.of(system.firstReplicaOf(mount.inode("file"))), silent.reached());
     }
 
@@ -100,11 +96,9 @@ final class DurableCopiesTest {
         byte[] bytes = random(1 << 20);
         TestMount inner = mount.in("top").in("inner");
         Fd fd = inner.create("file");
+        inner.write(fd, 0, bytes);
         // The kernel releases a handle asynchronously, so the sync can arrive first.
-        silent.halfSynced(() -> {
-            inner.write(fd, 0, bytes);
-            mount.fileSystem.flush(fd.inode(), fd.handle());
-        });
+        silent.halfSynced(() -> mount.fileSystem.flush(fd.inode(), fd.handle()));
         assertEquals(1, silent.reached().size());
         mount.in("top").syncDirectory();
         assertTrue(silent.reached().size() >= 2, "nodes that have synced: " + silent.reached());
@@ -142,7 +136,7 @@ final class DurableCopiesTest {
     @Test
     void theChunksOfACloneGetAnotherCopyAsWell() {
         byte[] bytes = random(1 << 20);
-        silent.putHalfSynced(mount, "source", bytes);
+        silent.halfSynced(() -> mount.put("source", bytes));
         Fd source = mount.open("source", 0);
         Fd target = mount.create("target");
         mount.copy(source, 0, target, 0, bytes.length);
@@ -157,7 +151,7 @@ final class DurableCopiesTest {
 
     @Test
     void withoutASecondNodeFsyncFailsEveryTime() {
-        silent.putHalfSynced(mount, "file", random(1 << 20));
+        silent.halfSynced(() -> mount.put("file", random(1 << 20)));
         Fd fd = mount.open("file", 0);
         system.cluster().kill(2);
         system.cluster().kill(3);

@@ -72,8 +72,13 @@ final class MortalMount implements AutoCloseable {
                 system.config(Duration.ofHours(1), Duration.ofHours(1), Duration.ofSeconds(20), 16 << 20, shipDelay);
         LeaseClock leaseClock = new LeaseClock();
         Optional<Restarts> restarts = Optional.of(new Restarts(0, 0, Optional.empty()));
-        DbfsFileSystem fileSystem =
-                DbfsFileSystem.connect(config, channels, HeapBudget.ofProcess(), store, restarts, leaseClock);
+        DbfsFileSystem fileSystem = DbfsFileSystem.connect(
+                config,
+                channels,
+                HeapBudget.ofProcess(),
+                store,
+                restarts,
+                new MountTiming(leaseClock, TestMount.UPLOAD_TIMEOUT));
         return new TestMount(fileSystem, leaseClock, counter, foreground, channels.wire());
     }
 

@@ -1,7 +1,6 @@
 package io.dbfs.client;
 
 import io.dbfs.proto.SyncChunksRequest;
-import io.dbfs.testing.Await;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -30,24 +29,12 @@ final class SilentNode implements ClientInterceptor {
         }
     }
 
-    /**
-     * Runs an action that writes and commits one chunk, of which only one replica is confirmed. An upload that stalls on a busy host is
-     * repeated with a sync of its own and needs no confirmation, so the action is then run again.
-     */
+    /** Runs an action that commits one chunk, of which only one replica is confirmed. */
     void halfSynced(Runnable action) {
-        Await.until("a chunk is committed with one confirmation", () -> {
-            AtomicBoolean answered = new AtomicBoolean();
-            silent = node -> answered.getAndSet(true);
-            action.run();
-            silence(0);
-            return answered.get();
-        });
-    }
-
-    /** Creates and closes a file of one chunk, of which only one replica is confirmed. */
-    void putHalfSynced(TestMount mount, String name, byte[] bytes) {
-        mount.close(mount.create(name));
-        halfSynced(() -> mount.overwrite(name, bytes));
+        AtomicBoolean answered = new AtomicBoolean();
+        silent = node -> answered.getAndSet(true);
+        action.run();
+        silence(0);
     }
 
     /** Runs an action that commits one chunk, whose first node does not confirm it. */

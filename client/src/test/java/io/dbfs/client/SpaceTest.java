@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
-import io.dbfs.client.contents.SlowUploads;
-import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.testing.Await;
@@ -39,8 +37,6 @@ final class SpaceTest {
 
     @Test
     void whatWasStoredBeforeTheNodesWereFullIsKept() {
-        // A repeated upload would find no placement, so its data would not count as stored.
-        SlowUploads.tolerate(mount.fileSystem.mount.homes.of(new ClusterId(1)));
         Fd fd = mount.create("file");
         mount.write(fd, 0, filled(0));
         lost.refuse("Contents/Allocate", Errno.ENOSPC);

@@ -224,18 +224,13 @@ final class TakeoverTest {
     @Test
     void aSuccessorThatRepeatsACommitRecordsAConfirmedReplicaFirst() {
         start(false);
-        here().close(here().create("file"));
-        Await.until("a chunk needs a confirmation, which a repeated upload does not", () -> {
-            Fd fd = here().open("file", TestMount.READ_WRITE);
-            here().write(fd, 0, new byte[1 << 20]);
-            mount().outage.loseRequests("Contents/Execute");
-            TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().close(fd));
-            mount().silent.headUnsynced(mount()::crashAndEndOutage);
-            return !mount().silent.reached().isEmpty();
-        });
-        assertEquals(
-                Set.of(system.firstReplicaOf(here().inode("file"))),
-                mount().silent.reached());
+        Fd fd = here().create("file");
+        here().write(fd, 0, new byte[1 << 20]);
+        mount().outage.loseRequests("Contents/Execute");
+        TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().close(fd));
+
+        mount().silent.headUnsynced(mount()::crashAndEndOutage);
+        assertEquals(Set.of(system.firstReplicaOf(fd.inode())), mount().silent.reached());
     }
 
     @Test
@@ -255,7 +250,7 @@ final class TakeoverTest {
     @Test
     void aSuccessorSyncsTheFilesThatWereClosedWithTooFewDurableReplicas() {
         start(false);
-        mount().silent.putHalfSynced(here(), "file", new byte[1 << 20]);
+        mount().silent.halfSynced(() -> here().put("file", new byte[1 << 20]));
         mount().crash();
         assertEquals(
                 List.of(here().inode("file")), here().fileSystem.mount.unsynced.list());

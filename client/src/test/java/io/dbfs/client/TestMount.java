@@ -20,6 +20,7 @@ import io.dbfs.support.invalidation.CacheLeaseTimes;
 import io.dbfs.testing.Await;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +38,8 @@ public final class TestMount {
     static final int TRUNCATE = 01000;
     public static final int APPEND = 02000;
     static final int SYNC = 04010000;
+    /** A repeated upload changes the requests that tests count, so a busy host must not cause one. */
+    static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(14);
 
     public final DbfsFileSystem fileSystem;
     final LeaseClock leaseClock;
@@ -184,12 +187,6 @@ public final class TestMount {
 
     public void put(String name, byte[] bytes) {
         Fd fd = create(name);
-        write(fd, 0, bytes);
-        close(fd);
-    }
-
-    void overwrite(String name, byte[] bytes) {
-        Fd fd = open(name, READ_WRITE);
         write(fd, 0, bytes);
         close(fd);
     }

@@ -362,8 +362,13 @@ public final class TestSystem implements AutoCloseable {
                 Stream.concat(Stream.of(counter, foreground), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
         LeaseClock leaseClock = new LeaseClock();
-        DbfsFileSystem fileSystem =
-                DbfsFileSystem.connect(config, channels, budget, KeptStore.NONE, Optional.empty(), leaseClock);
+        DbfsFileSystem fileSystem = DbfsFileSystem.connect(
+                config,
+                channels,
+                budget,
+                KeptStore.NONE,
+                Optional.empty(),
+                new MountTiming(leaseClock, TestMount.UPLOAD_TIMEOUT));
         mounts.add(fileSystem);
         return new TestMount(fileSystem, leaseClock, counter, foreground, channels.wire());
     }

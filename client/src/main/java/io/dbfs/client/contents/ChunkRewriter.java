@@ -61,7 +61,7 @@ final class ChunkRewriter {
         }
         Set<NodeId> avoid = new HashSet<>(unresponsive);
         avoid.addAll(avoided);
-        Duration limit = home.stalls().limit(attempt++);
+        Duration limit = home.stalls().uploadLimit(attempt++);
         Map<ChunkId, CompletableFuture<StoredChunk>> uploads = new LinkedHashMap<>();
         read(chunks.stream().map(chunk -> without(chunk, unresponsive)).toList(), referenced)
                 .forEach((chunk, bytes) -> {

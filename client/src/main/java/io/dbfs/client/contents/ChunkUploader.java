@@ -130,7 +130,7 @@ final class ChunkUploader {
             started = true;
             int bytesMax = log.lengthMax();
             ChunkPlacement next = place(bytesMax);
-            current = home.transport().open(next, bytesMax, home.stalls().limit(broken));
+            current = home.transport().open(next, bytesMax, home.stalls().uploadLimit(broken));
             placement = next;
             upload = current;
         }

@@ -22,6 +22,7 @@ public final class HomeClusters {
     private final BooleanSupplier releasing;
     private final Executor later;
     private final Duration timeout;
+    private final Duration minUploadTimeout;
     private final TimeSource time;
     private final ConcurrentMap<ClusterId, HomeCluster> connected = new ConcurrentHashMap<>();
     private final ConcurrentMap<Classified, HomeCluster> classified = new ConcurrentHashMap<>();
@@ -41,12 +42,14 @@ public final class HomeClusters {
             BooleanSupplier releasing,
             Executor later,
             Duration timeout,
+            Duration minUploadTimeout,
             TimeSource time) {
         this.clusters = clusters;
         this.transports = transports;
         this.releasing = releasing;
         this.later = later;
         this.timeout = timeout;
+        this.minUploadTimeout = minUploadTimeout;
         this.time = time;
     }
 
@@ -89,7 +92,7 @@ public final class HomeClusters {
                 contents,
                 transports.apply(id),
                 placements(contents, abandoned),
-                new StallPolicy(() -> ThreadLocalRandom.current().nextLong()),
+                new StallPolicy(() -> ThreadLocalRandom.current().nextLong(), minUploadTimeout),
                 abandoned,
                 timeout,
                 time.monotonic());

@@ -95,7 +95,7 @@ public final class PackUploader {
     private static Pack send(
             HomeCluster home, ChunkPlacement placement, ByteBuffer bytes, int attempt, CallDeadline deadline) {
         ChunkUpload upload =
-                home.transport().open(placement, bytes.limit(), home.stalls().limit(attempt));
+                home.transport().open(placement, bytes.limit(), home.stalls().uploadLimit(attempt));
         try {
             upload.append(bytes);
             long sealedNanos = home.nanoTime().getAsLong();

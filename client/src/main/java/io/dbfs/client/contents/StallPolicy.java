@@ -30,10 +30,18 @@ public final class StallPolicy {
 
     private final HedgeBudget budget = new HedgeBudget(CHUNKS_PER_HEDGE, HEDGES_SAVED_MAX);
     private final RandomGenerator random;
+    private final Duration minUploadTimeout;
     private long slowestNanos;
 
-    public StallPolicy(RandomGenerator random) {
+    public StallPolicy(RandomGenerator random, Duration minUploadTimeout) {
         this.random = random;
+        this.minUploadTimeout = minUploadTimeout;
+    }
+
+    /** Returns the {@link #limit} of an upload. */
+    Duration uploadLimit(int attempt) {
+        Duration limit = limit(attempt);
+        return limit.compareTo(minUploadTimeout) < 0 ? minUploadTimeout : limit;
     }
 
     /** Stall timeout of an attempt, counted from 0. */

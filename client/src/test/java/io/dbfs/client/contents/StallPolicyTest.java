@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class StallPolicyTest {
     /** A random number of zero: no jitter. */
-    private final StallPolicy policy = new StallPolicy(() -> 0);
+    private final StallPolicy policy = new StallPolicy(() -> 0, Duration.ZERO);
 
     @Test
     void theFirstAttemptIsLeftAfterASecondAndFurtherOnesAreGivenMoreTime() {
@@ -44,7 +44,7 @@ final class StallPolicyTest {
 
     @Test
     void limitsOfSeveralWritersDiffer() {
-        StallPolicy other = new StallPolicy(() -> -1);
+        StallPolicy other = new StallPolicy(() -> -1, Duration.ZERO);
         assertTrue(other.limit(0).compareTo(policy.limit(0)) > 0);
     }
 }
