@@ -17,6 +17,7 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.host.FileUsers;
 import io.dbfs.host.Launcher;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeState;
 import io.dbfs.server.encryption.EncryptionMark;
 import io.dbfs.server.encryption.Vault;
@@ -50,7 +51,14 @@ public record HostDisks(Path config, PrintWriter out) {
         }
         List<StorageProcess> processes = StorageProcess.find(config, out);
         StorageProcess first = processes.get(0);
-        boolean separate = port != null || !starts || !isFinalized(first);
+        boolean separate = port != null || !starts;
+        if (!separate) {
+            try (AdminClient admin = first.connect()) {
+                GetStatusReply status = admin.statusFromLeader();
+                requireSameSystem(disks, status.getSystemId());
+                separate = !supportsFurtherDisks(status);
+            }
+        }
         List<DiskArgument> shared = new ArrayList<>();
         for (DiskArgument disk : disks) {
             if (separate
@@ -66,7 +74,7 @@ public record HostDisks(Path config, PrintWriter out) {
                 first.services().start(first.file());
             }
             try (AdminClient admin = first.connect()) {
-                requireSameSystem(shared, admin.statusFromLeader().getSystemId());
+
                 List<String> known = admin.nodes().in(first.cluster(admin)).stream()
                         .map(node -> node.getRecord().getName())
                         .toList();
@@ -76,14 +84,8 @@ public record HostDisks(Path config, PrintWriter out) {
         }
     }
 
-    private static boolean isFinalized(StorageProcess process) throws IOException {
-        try (AdminClient admin = process.connect()) {
-            return supportsFurtherDisks(admin);
-        }
-    }
-
-    static boolean supportsFurtherDisks(AdminClient admin) {
-        return admin.statusFromLeader().getFeatureLevel() >= FeatureLevel.RELEASE_0_4;
+    static boolean supportsFurtherDisks(GetStatusReply status) {
+        return status.getFeatureLevel() >= FeatureLevel.RELEASE_0_4;
     }
 
     /**
@@ -182,7 +184,6 @@ public record HostDisks(Path config, PrintWriter out) {
     private static String chooseName(
             NodeConfig process, Path disk, @Nullable String given, Set<String> taken, List<String> inCluster)
             throws IOException {
-
         if (Vault.isAt(disk) && given == null) {
             throw CommandFailure.usage(disk + " is encrypted (expected: --name with the name that its node had)");
         }

@@ -207,11 +207,12 @@ public final class HostSetup {
     private void requireAcceptableDisks(List<String> supernodes) throws IOException {
         try (AdminClient admin =
                 new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.NODE))) {
-            if (!HostDisks.supportsFurtherDisks(admin)) {
+            GetStatusReply status = admin.statusFromLeader();
+            if (!HostDisks.supportsFurtherDisks(status)) {
                 throw CommandFailure.failed(
                         "--disk requires a finalized upgrade; run `dbfs upgrade finalize`, and repeat the command");
             }
-            HostDisks.requireSameSystem(plan.disks(), admin.statusFromLeader().getSystemId());
+            HostDisks.requireSameSystem(plan.disks(), status.getSystemId());
         }
     }
 

@@ -11,7 +11,7 @@ final class DirectoryProbe {
     private static final String WRITE = """
             export LC_ALL=C
             file=$(mktemp -p "$0" .dbfs-doctor.XXXXXX) || exit
-            trap 'rm "$file"' EXIT
+            trap 'rm "$file" || exit 1' EXIT
             sync "$file"
             """;
     private static final String CHECK_DISK = "check the disk and the kernel log";
