@@ -379,7 +379,18 @@ public final class TestSystem implements AutoCloseable {
             Duration operationTimeout,
             long writeBufferBytes,
             Duration shipDelay) {
-        MountConfig defaults = MountConfig.of(List.of(supernode.address()), "/mnt", "localhost", "test");
+        return config(supernode.address(), hard, validity, commitDelay, operationTimeout, writeBufferBytes, shipDelay);
+    }
+
+    static MountConfig config(
+            String supernode,
+            boolean hard,
+            Duration validity,
+            Duration commitDelay,
+            Duration operationTimeout,
+            long writeBufferBytes,
+            Duration shipDelay) {
+        MountConfig defaults = MountConfig.of(List.of(supernode), "/mnt", "localhost", "test");
         return new MountConfig(
                 defaults.supernodes(),
                 defaults.mountPoint(),
