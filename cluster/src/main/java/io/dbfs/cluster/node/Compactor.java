@@ -213,6 +213,9 @@ final class Compactor {
 
     /** Data of several extents of one file, concatenated into a new chunk. */
     private static final class Packing {
+        /** One command rewrites all extents of the chunk, and delays other commits while it is applied. */
+        private static final int EXTENTS_MAX = 8192;
+
         private final AllocateReply allocated;
         private final long version;
         private final List<Extent> extents = new ArrayList<>();
@@ -226,7 +229,8 @@ final class Compactor {
 
         /** Whether the data fits into a chunk of the largest size; the first extent always does. */
         boolean fits(ByteString piece) {
-            return bytes.isEmpty() || bytes.size() + piece.size() <= allocated.getChunkSizeBytes();
+            return bytes.isEmpty()
+                    || (extents.size() < EXTENTS_MAX && bytes.size() + piece.size() <= allocated.getChunkSizeBytes());
         }
 
         /** Adds the data of a range of the file. */
