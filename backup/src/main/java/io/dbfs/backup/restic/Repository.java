@@ -8,6 +8,7 @@ import io.dbfs.common.Progress;
 import io.dbfs.proto.BackupRetention;
 import io.dbfs.proto.BackupTarget;
 import io.dbfs.proto.RepositorySecrets;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ public final class Repository {
             arguments.add("--no-scan");
         }
         arguments.addAll(selection.arguments(mount));
-        ResticProcess restic = command(arguments);
+        ResticProcess restic = upload(arguments);
         restic.builder.directory(mount.resolveSibling("").toFile());
         return new FilesUpload(restic, cancellation, mount, step).run();
     }
@@ -164,9 +165,17 @@ public final class Repository {
         List<String> arguments =
                 backupArguments(label, time.minusSeconds(1), Catalog.MANIFEST_TAG + "," + totals.tags());
         arguments.addAll(List.of("--force", "--stdin", "--stdin-filename", MANIFEST));
-        ResticProcess restic = command(arguments);
+        ResticProcess restic = upload(arguments);
         restic.builder.redirectInput(manifest.toFile());
         restic.complete();
+    }
+
+    private ResticProcess upload(List<String> arguments) {
+        ResticProcess restic = command(arguments);
+        if (access.location().startsWith("/")) {
+            restic.watch(FullDiskWatch.of(new File(access.location())));
+        }
+        return restic;
     }
 
     private static List<String> backupArguments(Catalog.Label label, Instant time, String tags) {

@@ -42,7 +42,7 @@ final class ResticErrors {
         INTERRUPTED("signal \\w+ received", "restic was interrupted; run the command again");
 
         private final Pattern pattern;
-        private final String advice;
+        final String advice;
 
         Cause(String pattern, String advice) {
             this.pattern = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);

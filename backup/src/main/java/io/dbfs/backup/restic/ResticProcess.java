@@ -38,9 +38,6 @@ final class ResticProcess {
     private static final long STOP_TIMEOUT_SECONDS = 5;
     private static final Duration UNLOCK_TIMEOUT = Duration.ofSeconds(20);
 
-    /** A restic that only refreshes its lock reads less than this within the timeout. */
-    private static final long PROGRESS_BYTES = 256 << 10;
-
     /** restic receives SIGINT if this process dies. It has no terminal, so that ssh cannot ask for a password. */
     private static final List<String> WRAPPER = List.of("setpriv", "--pdeathsig", "INT", "setsid");
 
@@ -50,9 +47,8 @@ final class ResticProcess {
     private final Cancellation cancellation;
     private Predicate<JsonObject> messages = message -> false;
     private Consumer<String> errorLines = line -> {};
-    private Duration stallTimeout = STALL_TIMEOUT;
-    private long readBytes;
-    private volatile long progressNanos = System.nanoTime();
+    private StallTimer timer = new StallTimer(STALL_TIMEOUT, /* countsReads= */ true);
+    private Optional<FullDiskWatch> disk = Optional.empty();
 
     ResticProcess(RepositoryAccess access, Cancellation cancellation, List<String> arguments) {
         this.access = access;
@@ -88,11 +84,16 @@ final class ResticProcess {
 
     /** Sets a short timeout. Without one, restic is stopped after an hour in which it has read no data and not {@link #progressed}. */
     void limitTime(Duration timeout) {
-        stallTimeout = timeout;
+        timer = new StallTimer(timeout, /* countsReads= */ false);
+    }
+
+    void watch(FullDiskWatch watch) {
+        disk = Optional.of(watch);
     }
 
     void progressed() {
-        progressNanos = System.nanoTime();
+        timer.progressed();
+        disk.ifPresent(FullDiskWatch::progressed);
     }
 
     /** Runs restic, fails unless it succeeds, and returns its standard output. */
@@ -128,8 +129,12 @@ final class ResticProcess {
                     stop(process);
                     return ExitCode.FAILED;
                 }
-                if (cancellation.isCancelled() || isStalled(process)) {
-                    CommandFailure failure = failure("it does not respond; check its address and the network");
+                boolean isFull = disk.filter(watch -> watch.isStuck(process)).isPresent();
+                if (isFull || cancellation.isCancelled() || timer.isStalled(process)) {
+                    CommandFailure failure = failure(
+                            isFull
+                                    ? ResticErrors.Cause.FULL.advice
+                                    : "it does not respond; check its address and the network, and that it has free space");
                     stop(process);
                     cancellation.check();
                     throw failure;
@@ -156,26 +161,6 @@ final class ResticProcess {
                 throw cause;
             }
             throw new IOException("the output of restic cannot be read", failure);
-        }
-    }
-
-    private boolean isStalled(Process process) {
-        if (System.nanoTime() - progressNanos < stallTimeout.toNanos()) {
-            return false;
-        }
-        progressed();
-        if (!stallTimeout.equals(STALL_TIMEOUT) || !process.isAlive()) {
-            return true;
-        }
-        long before = readBytes;
-        try {
-            readBytes = Long.parseLong(Files.readAllLines(Path.of("/proc/" + process.pid() + "/io"))
-                    .get(0)
-                    .replaceAll("\\D", ""));
-            return readBytes - before < PROGRESS_BYTES;
-        } catch (IOException unknown) {
-            LOG.debug("the progress of restic is unknown", unknown);
-            return false;
         }
     }
 

@@ -172,6 +172,13 @@ final class ContentBackupFailuresIT {
             site.fails("backup run full", "no space is left");
             assertNothingIsLeft("full");
             awaitFinding("no space is left");
+
+            // restic 0.14 hangs if two slow uploads fail while the last pack waits for them.
+            site.onMount("head -c 45000000 /dev/urandom > full/large");
+            site.dbfs("backup target set full --limit-upload 1MiB");
+            site.fails("backup run full", "no space is left");
+            assertNothingIsLeft("full");
+
             site.onMount("rm full/large");
             site.dbfs("backup contents prune full");
             assertEquals(List.of(first, backUp("full")), site.backups("full"));
