@@ -1,6 +1,7 @@
 """Divides test classes among JVMs, and decides which of these may run at the same time."""
 
 import random
+import re
 from dataclasses import dataclass, replace
 
 from .checkout import Checkout, TestClass
@@ -12,6 +13,7 @@ SYSTEM_CLASSES = ("io.dbfs.test.harness.Deployment", HOST_CLASS)
 # The classes that use one of these systems run in one JVM.
 SHARED_SYSTEM_CLASSES = ("io.dbfs.test.harness.DefaultSystem", "io.dbfs.test.harness.TwoClusterSystem")
 ARCHITECTURE_PACKAGE = "io.dbfs.test.architecture."
+ISOLATED_ANNOTATION = re.compile(r"^@(\w+\.)*Isolated\b", re.MULTILINE)
 # A JVM needs seconds to load and compile the libraries. Still, a large module must not outlast all others.
 CLASSES_PER_JVM = 40
 
@@ -38,6 +40,8 @@ class Plan:
     systems: list[Job]
     # These run their servers in a single process, beside the systems.
     modules: list[Job]
+    # These run last and alone, because they would delay other tests beyond their timeouts.
+    isolated: list[Job]
 
 
 def is_end_to_end(test: TestClass) -> bool:
@@ -48,7 +52,8 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
     if shuffler:
         classes = shuffler.sample(classes, len(classes))
     architecture = [test for test in classes if test.name.startswith(ARCHITECTURE_PACKAGE)]
-    classes = [test for test in classes if test not in architecture]
+    isolated = [test for test in classes if ISOLATED_ANNOTATION.search(test.source.read_text(encoding="utf-8"))]
+    classes = [test for test in classes if test not in architecture + isolated]
     starters = checkout.users_of(SYSTEM_MODULE, *SYSTEM_CLASSES)
     of_systems = [test for test in classes if test.name in starters]
     systems = system_jobs(checkout, of_systems)
@@ -60,7 +65,7 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
     else:
         # Modules that come later in the build start whole systems in their tests, and take longest.
         modules.reverse()
-    return Plan(together(architecture), systems, modules)
+    return Plan(together(architecture), systems, modules, [Job((test,)) for test in isolated])
 
 
 def system_jobs(checkout: Checkout, classes: list[TestClass]) -> list[Job]:

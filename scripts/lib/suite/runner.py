@@ -73,6 +73,7 @@ class Runner:
                 lanes += [threads.submit(self.run_lane, lane, [modules]) for lane in module_lanes]
                 for running in lanes:
                     running.result()
+                threads.submit(self.run_lane, 0, [as_queue(plan.isolated)]).result()
             finally:
                 self.stopped.set()
 

@@ -53,7 +53,7 @@ class DiskFaultTest {
                 3,
                 number -> number == 1 ? new GatedChunkStore(files(1, 0)) : files(number, number == 3 ? 1L << 60 : 0),
                 ChunkServiceOptions.defaults());
-        transport = transport(Duration.ofSeconds(10));
+        transport = transport(Duration.ofMinutes(1));
     }
 
     private WireChunkTransport transport(Duration hedgeAfter) {
@@ -64,8 +64,8 @@ class DiskFaultTest {
                 System::nanoTime,
                 new ChunkTransportOptions(
                         Duration.ofMinutes(5),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(1),
                         hedgeAfter,
                         Set.of(),
                         true,
@@ -141,7 +141,11 @@ class DiskFaultTest {
     @Test
     void theNodeWhoseDiskHangsIsTheOneThatIsNamed() throws Exception {
         ((GatedChunkStore) nodes.store(1)).holdWrites();
-        ChunkUpload upload = transport.open(nodes.placement(1, 2, 1), 0, Duration.ofSeconds(4));
+        ChunkUpload upload = transport.open(
+                nodes.placement(1, 2, 1),
+                0,
+                ChunkTransportOptions.defaults(Set.of(), /* readsHostFiles= */ false)
+                        .stallTimeout());
         upload.append(ByteBuffer.wrap(bytes));
         ExecutionException failure =
                 assertThrows(ExecutionException.class, () -> upload.seal(true).get(40, TimeUnit.SECONDS));

@@ -39,16 +39,20 @@ final class SampleCheckout {
 
     /** Adds a test class. Its members can call {@code flag(NAME)}, which tests for a file in {@link #home}. */
     void addClass(String name, String members) throws IOException {
+        addClass(name, "", members);
+    }
+
+    void addClass(String name, String annotations, String members) throws IOException {
         Path source = write("sample/src/test/java/sample/" + name + ".java", """
                 package sample;
                 import static org.junit.jupiter.api.Assertions.*;
                 import java.nio.file.*;
                 import org.junit.jupiter.api.*;
-                class %s {
+                %s class %s {
                   static boolean flag(String name) { return Files.exists(Path.of("../..", name)); }
                   %s
                 }
-                """.formatted(name, members));
+                """.formatted(annotations, name, members));
         Path classes = root.resolve("sample/target/unchecked/test-classes");
         String[] arguments = {"-proc:none", "-cp", CLASS_PATH, "-d", classes.toString(), source.toString()};
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));

@@ -156,6 +156,20 @@ final class SuiteIT {
     }
 
     @Test
+    void anIsolatedClassRunsAfterAllOthers() throws IOException {
+        for (String name : List.of("BusyIT", "StressIT")) {
+            checkout.addClass(name, "@org.junit.jupiter.api.parallel.Isolated", """
+                @Test void isLast() throws Exception {
+                    assertTrue(Files.readString(Path.of("../../output")).contains("2/4]"));
+                }
+                """);
+        }
+        checkout.addClass("QuietIT", "@Test void works() {}");
+
+        assertEnd(0, checkout.run("$suite test --all >../output; cat ../output"), "\n4 passed, 0 failed, 0 skipped\n");
+    }
+
+    @Test
     void eachSystemHasItsOwnRunDirectoryMountTableAndPorts() throws IOException {
         assumeTrue(User.isRoot(), "namespaces need root");
         for (String name : List.of("FirstIT", "SecondIT")) {
