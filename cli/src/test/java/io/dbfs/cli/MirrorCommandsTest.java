@@ -101,7 +101,8 @@ final class MirrorCommandsTest {
         assertFalse(run("fsck").out().contains("snapshot delete"));
         awaitOutput("serves its files again", "cluster", "recover", "main");
         // The mirror counts as an inconsistency until it has compared its files with those of the returned cluster.
-        awaitOutput("inconsistencies remaining: 1", "fsck");
+        awaitCopies(0);
+        expect(1, "inconsistencies remaining: 1", "fsck");
         expect(1, "/file: has lost contents", "fsck", "--repair");
         mount.link(Caller.ROOT, file, InodeId.ROOT, Name.of("link"));
         expect(1, "inconsistencies remaining: 1", "fsck");
@@ -261,6 +262,7 @@ final class MirrorCommandsTest {
                     SOON,
                     () -> admin.clusters().stream()
                             .anyMatch(cluster -> cluster.getPair().getLag().getCopiedNanos() > now
+                                    && !cluster.getPair().getLag().getCompares()
                                     && cluster.getFigures().getFiles() == files));
         }
     }
