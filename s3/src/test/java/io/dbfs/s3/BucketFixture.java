@@ -11,6 +11,7 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.names.state.QuotaTable;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StorageClass;
@@ -169,11 +170,16 @@ abstract class BucketFixture {
     }
 
     void setReplicas(String key, int replicas) {
+        setStorageClass(key, StorageClass.newBuilder().setReplicas(replicas).build());
+    }
+
+    void setStorageClass(String key, StorageClass storage) {
         system.admin.call(
                 NamesGrpc.getSetStorageClassMethod(),
                 SetStorageClassRequest.newBuilder()
                         .addInodes(stat(key).inode().value())
-                        .setStorageClass(StorageClass.newBuilder().setReplicas(replicas))
+                        .setStorageClass(storage)
+                        .setParts(ClassParts.PARTS_ALL)
                         .build());
     }
 

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.proto.DiskClass;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.ServiceUser;
 import java.io.IOException;
@@ -72,17 +75,35 @@ final class ObjectPermissionsTest extends BucketFixture {
                 .destinationKey("k")
                 .metadataDirective("REPLACE"));
         assertEquals(List.of("750 1000:77", "copied"), List.of(access("k"), readAsBob("k")));
-        assertEquals(
-                1,
-                system.admin
-                        .call(
-                                NamesGrpc.getGetInodesMethod(),
-                                GetInodesRequest.newBuilder()
-                                        .addIds(stat("k").inode().value())
-                                        .build())
-                        .getInodes(0)
-                        .getStorageClass()
-                        .getReplicas());
+        assertEquals(1, storageClass("k").getReplicas());
+    }
+
+    @Test
+    void anObjectHasTheDiskPolicyOfItsDirectoryOrOfTheObjectThatItReplaces() {
+        StorageClass onHdds = StorageClass.newBuilder()
+                .setDisks(DiskPolicy.newBuilder().setDiskClass(DiskClass.DISK_HDD))
+                .build();
+        put("k", "old");
+        setStorageClass("k", onHdds);
+        put("k", "new");
+        assertEquals(onHdds, storageClass("k"));
+        put("cold/earlier", "data");
+        setStorageClass("cold", onHdds);
+        put("cold/sub/uploaded", "data");
+        copy("cold/earlier", "cold/copied");
+        assertEquals(onHdds, storageClass("cold/sub/uploaded"));
+        assertEquals(onHdds, storageClass("cold/copied"));
+    }
+
+    private StorageClass storageClass(String key) {
+        return system.admin
+                .call(
+                        NamesGrpc.getGetInodesMethod(),
+                        GetInodesRequest.newBuilder()
+                                .addIds(stat(key).inode().value())
+                                .build())
+                .getInodes(0)
+                .getStorageClass();
     }
 
     @Test

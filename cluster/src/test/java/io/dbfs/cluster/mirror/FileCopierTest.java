@@ -15,10 +15,15 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.runtime.Timeline;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiscardRetainedRequest;
+import io.dbfs.proto.DiskClass;
+import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.RetainedFile;
+import io.dbfs.proto.SetFileClassesRequest;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.proto.TimelineCommand;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
@@ -112,6 +117,31 @@ class FileCopierTest {
                     .setDiscardRetained(DiscardRetainedRequest.newBuilder().setId(retained.getId()))
                     .build());
         }
+    }
+
+    @Test
+    void aCopyFollowsTheDiskPolicyOfItsSource() {
+        begin();
+        serving.fragment(INODE, new Random(1), 1);
+        StorageClass first = copyWithPolicy(DiskClass.DISK_HDD);
+        assertEquals(Set.of(first.getDisks()), copying.allocatedWith());
+        assertEquals(first, copying.attributes(INODE).getStorageClass());
+        StorageClass changed = copyWithPolicy(DiskClass.DISK_SSD);
+        assertEquals(changed, copying.attributes(INODE).getStorageClass());
+    }
+
+    private StorageClass copyWithPolicy(DiskClass disks) {
+        StorageClass storage = StorageClass.newBuilder()
+                .setDisks(DiskPolicy.newBuilder().setDiskClass(disks))
+                .build();
+        serving.commit(ContentsCommand.newBuilder()
+                .setSetFileClasses(SetFileClassesRequest.newBuilder()
+                        .addInodes(INODE.value())
+                        .setStorageClass(storage)
+                        .setParts(ClassParts.PART_DISKS))
+                .build());
+        copyAndCheck(FileCopier.Cause.CHANGED, false, disks.name());
+        return storage;
     }
 
     @Test

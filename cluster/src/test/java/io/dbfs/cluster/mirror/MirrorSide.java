@@ -33,7 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -49,6 +51,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
     private final Machine machine = new Machine();
     private final LostChunks lost = new LostChunks(node -> false);
     private final Map<Long, byte[]> chunks = new ConcurrentHashMap<>();
+    private final List<DiskPolicy> allocations = new CopyOnWriteArrayList<>();
     private final int range;
     private long nextChunk;
     private int level;
@@ -74,6 +77,11 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
         try (ContentsView view = machine.view()) {
             return query.apply(view);
         }
+    }
+
+    /** Returns the disk policies with which chunks were allocated. */
+    Set<DiskPolicy> allocatedWith() {
+        return Set.copyOf(allocations);
     }
 
     List<RetainedFile> retained() {
@@ -282,6 +290,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
 
     @Override
     public AllocateReply allocate(int bytes, DiskPolicy disks) {
+        allocations.add(disks);
         return AllocateReply.newBuilder()
                 .setChunkSizeBytes(CHUNK_BYTES)
                 .addPlacements(Placement.newBuilder().setChunkId(nextChunk++))
