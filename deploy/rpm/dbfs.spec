@@ -13,6 +13,8 @@ Requires: fuse3-libs
 Requires: shadow-utils
 Recommends: bash-completion
 Recommends: restic
+# For erasure coding. On EL9, it is in EPEL.
+Recommends: isa-l
 # For the mount option fuse=jnr.
 Suggests: fuse-libs
 

@@ -45,9 +45,11 @@ use_java() {
   java_release=$release
 }
 
-has_libfuse2() { [[ -n $(compgen -G '/lib/*/libfuse.so.2' || compgen -G '/usr/lib/*/libfuse.so.2' || compgen -G '/usr/lib*/libfuse.so.2') ]]; }
+has_library() { [[ -n $(compgen -G "/lib/*/$1" || compgen -G "/usr/lib/*/$1" || compgen -G "/usr/lib*/$1") ]]; }
 
-# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
+has_libfuse2() { has_library libfuse.so.2; }
+
+# missing_packages [run|build|erasure|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
@@ -60,9 +62,14 @@ missing_packages() {
         find_java || echo default-jre-headless
         command -v fusermount3 >/dev/null || command -v fusermount >/dev/null || echo fuse3
         ;;
+      erasure)
+        # It is optional, so it is only required where it can be installed automatically.
+        ! command -v apt-get >/dev/null || has_library libisal.so.2 || echo libisal2
+        ;;
       test)
         command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2
+        has_library libisal.so.2 || echo libisal2
         command -v git >/dev/null || echo git
         command -v sqlite3 >/dev/null || echo sqlite3
         command -v setfattr >/dev/null || echo attr
@@ -167,6 +174,7 @@ missing_packages() {
       bench)
         command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2
+        has_library libisal.so.2 || echo libisal2
         find_java javac || echo default-jdk-headless
         command -v gcc >/dev/null || echo gcc libc6-dev | tr ' ' '\n'
         command -v pkg-config >/dev/null || echo pkg-config
@@ -188,7 +196,7 @@ missing_programs() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || echo postgresql
 }
 
-# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
+# require_packages [run|build|erasure|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
 # Sets JAVA_HOME, with a compiler if something is to be built.
 require_packages() {
   local missing compiler=''

@@ -8,6 +8,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.common.Caller;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.InodeId;
@@ -70,13 +71,15 @@ public record Manifest(Path file) {
             boolean directory,
             int replicas,
             boolean mirrored,
-            @Nullable DiskPolicyView disks) {
+            @Nullable DiskPolicyView disks,
+            @Nullable ErasurePolicyView erasure) {
         public static Policy of(boolean directory, Inode inode) {
             return new Policy(
                     directory,
                     inode.getStorageClass().getReplicas(),
                     inode.getMirrored(),
-                    DiskPolicyView.of(inode.getStorageClass().getDisks()));
+                    DiskPolicyView.of(inode.getStorageClass().getDisks()),
+                    ErasurePolicyView.of(inode.getStorageClass().getErasure()));
         }
     }
 

@@ -29,7 +29,8 @@ function picture(report) {
     return element("th", { scope: "col" }, element("div", {}, node), element("small", {}, host + (zone ? `, ${zone}` : "")));
   });
   const rows = report.groups.map((group) => element("tr", {},
-    element("th", { scope: "row" }, `${number(group.chunks)} ${group.chunks === 1 ? "chunk" : "chunks"}, ${bytes(group.bytes)}`),
+    element("th", { scope: "row" }, `${number(group.chunks)} ${group.chunks === 1 ? "chunk" : "chunks"}, ${bytes(group.bytes)}`
+      + (group.shards ? `, as ${group.shards.shape} shards` : "")),
     ...nodes.map((node) => cell(group, node))));
   if (report.inline_bytes > 0) {
     rows.push(element("tr", {}, element("th", { scope: "row" }, `inline data, ${bytes(report.inline_bytes)}`),
@@ -44,6 +45,7 @@ function cell(group, node) {
     : group.missing.includes(node) ? STATES.missing
       : group.damaged.includes(node) ? STATES.damaged : null;
   const since = group.verified[node];
+  const name = state?.name.replace("replica", group.shards ? "shard" : "replica");
   return state === null ? element("td")
-    : element("td", { className: state.className, title: state.name + (since ? `, verified since ${since}` : ""), ariaLabel: state.name }, state.text);
+    : element("td", { className: state.className, title: name + (since ? `, verified since ${since}` : ""), ariaLabel: name }, state.text);
 }

@@ -2,6 +2,7 @@ package io.dbfs.backup.restore;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.backup.Manifest;
 import io.dbfs.common.CommandFailure;
@@ -13,9 +14,11 @@ import io.dbfs.common.StorageClasses;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +38,7 @@ final class PolicyRestore {
     /** Why a replica count is impossible, if it is. */
     private final Map<Integer, Optional<String>> obstacles = new HashMap<>();
 
+    private final Map<ErasurePolicy, Optional<String>> erasureObstacles = new HashMap<>();
     private final Map<ReplicaCountAdmin.Change, List<Long>> pendingFiles = new HashMap<>();
 
     PolicyRestore(AdminClient admin, Inodes inodes, Consumer<String> skipped) {
@@ -46,7 +50,9 @@ final class PolicyRestore {
 
     /** Sets the policy of a directory at once, and that of a file at the latest in {@link #flush}. */
     void apply(String path, InodeId inode, Manifest.Policy policy) {
-        Optional<String> obstacle = obstacles.computeIfAbsent(policy.replicas(), this::obstacle);
+        Optional<String> obstacle = obstacles.computeIfAbsent(
+                policy.replicas(),
+                replicas -> obstacle(() -> admin.replicaCounts().requireHosts(replicas)));
         obstacle.ifPresent(reason -> skipped.accept("the replica count of " + Quoting.name(path) + ": " + reason));
         DiskPolicy disks = Optional.ofNullable(policy.disks())
                 .map(DiskPolicyView::toPolicy)
@@ -55,11 +61,18 @@ final class PolicyRestore {
             skipped.accept("the disk class of " + Quoting.name(path) + ": "
                     + StorageClasses.unsupported().explanation());
         }
+        StorageClass.Builder storage = StorageClasses.of(
+                obstacle.isPresent() ? 0 : policy.replicas(), hasDiskClasses ? disks : DiskPolicy.getDefaultInstance())
+                .toBuilder();
+        ErasurePolicy erasure = Optional.ofNullable(policy.erasure())
+                .map(ErasurePolicyView::toPolicy)
+                .filter(wanted -> isPossible(path, wanted))
+                .orElse(ErasurePolicy.getDefaultInstance());
+        if (hasDiskClasses) {
+            storage.setErasure(erasure);
+        }
         ReplicaCountAdmin.Change change = new ReplicaCountAdmin.Change(
-                StorageClasses.of(
-                        obstacle.isPresent() ? 0 : policy.replicas(),
-                        hasDiskClasses ? disks : DiskPolicy.getDefaultInstance()),
-                hasDiskClasses ? ClassParts.PARTS_ALL : ClassParts.PART_REPLICAS);
+                storage.build(), hasDiskClasses ? ClassParts.PARTS_ALL : ClassParts.PART_REPLICAS);
         if (!policy.directory()) {
             List<Long> batch = pendingFiles.computeIfAbsent(change, unused -> new ArrayList<>());
             batch.add(inode.value());
@@ -81,9 +94,18 @@ final class PolicyRestore {
         }
     }
 
-    private Optional<String> obstacle(int replicas) {
+    private boolean isPossible(String path, ErasurePolicy erasure) {
+        Optional<String> obstacle = hasDiskClasses
+                ? erasureObstacles.computeIfAbsent(
+                        erasure, unseen -> obstacle(() -> admin.replicaCounts().forecast(erasure)))
+                : Optional.of(StorageClasses.unsupported().explanation());
+        obstacle.ifPresent(reason -> skipped.accept("the erasure policy of " + Quoting.name(path) + ": " + reason));
+        return obstacle.isEmpty();
+    }
+
+    private static Optional<String> obstacle(Runnable check) {
         try {
-            admin.replicaCounts().requireHosts(replicas);
+            check.run();
             return Optional.empty();
         } catch (CommandFailure refused) {
             if (refused.exitCode() == ExitCode.UNAVAILABLE) {

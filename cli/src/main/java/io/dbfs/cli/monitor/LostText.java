@@ -71,6 +71,9 @@ public final class LostText {
     }
 
     private static String copies(LostReport.Chunk chunk) {
+        if (chunk.damagedOn().isEmpty() && chunk.silentOn().isEmpty()) {
+            return "too many shards are missing";
+        }
         String damaged = nodes("damaged or missing on ", chunk.damagedOn());
         String unreachable = nodes("unreachable: ", chunk.silentOn());
         return damaged + (damaged.isEmpty() || unreachable.isEmpty() ? "" : "; ") + unreachable;

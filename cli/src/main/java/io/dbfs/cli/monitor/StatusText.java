@@ -9,6 +9,8 @@ import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.EncodedView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.admin.tree.SnapshotViews;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.Colours;
@@ -35,6 +37,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 
 /**
@@ -70,6 +73,7 @@ public record StatusText(Ansi colours) {
             text.append('\n')
                     .append(heading(cluster, fromLeader))
                     .append(classes(cluster))
+                    .append(erasure(cluster.getFigures()))
                     .append(nodes(cluster.getNodesList()))
                     .append(NodeText.faults(cluster));
         }
@@ -187,6 +191,15 @@ public record StatusText(Ansi colours) {
                         : ", " + Quantities.describeBytes(figures.getReclaimableBytes())
                                 + " reclaimable (see: dbfs gc)")
                 + "\n";
+    }
+
+    private static String erasure(ClusterFigures figures) {
+        return Stream.concat(
+                        Stream.ofNullable(ErasurePolicyView.of(figures.getErasure()))
+                                .map(policy -> "By default, data is " + policy.describe()),
+                        EncodedView.of(figures).stream().map(EncodedView::describe))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String classes(ClusterStatus cluster) {

@@ -4,6 +4,7 @@ import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.status.ClusterJson;
+import io.dbfs.admin.tree.ErasureForecast;
 import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
@@ -19,6 +20,7 @@ import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,9 +80,9 @@ final class ClusterCommand extends BaseCommand {
     @Command(
             name = "set",
             description = {
-                "Changes the number of replicas or the disk class of a cluster.",
-                "Both apply to all files without a policy of their own (see `dbfs policy`). Existing data is"
-                        + " converted in the background. Lowering the number asks for confirmation."
+                "Changes the number of replicas, the erasure coding or the disk class of a cluster.",
+                "They apply to all files without a policy of their own (see `dbfs policy`). Existing data is"
+                        + " converted in the background. Lowering the redundancy asks for confirmation."
             },
             footer = "dbfs cluster set main --replicas 3")
     void set(
@@ -99,15 +102,23 @@ final class ClusterCommand extends BaseCommand {
             @Mixin Confirmation confirmation)
             throws IOException {
         Optional<DiskPolicy> disks = diskOptions.policy();
+        Optional<ErasurePolicy> erasure = diskOptions.erasure();
         if (replicas != null) {
             ArgumentChecks.requireRange("--replicas", replicas, 1, ReplicaLimits.MAX);
-        } else if (disks.isEmpty()) {
-            throw CommandFailure.usage("no setting is given (expected: --replicas, --class or --move-to)");
+        } else if (disks.isEmpty() && erasure.isEmpty()) {
+            throw CommandFailure.usage("no setting is given (expected: --replicas, --erasure, --class or --move-to)");
         }
         ReplicaCountAdmin counts = system.admin().replicaCounts();
         ClusterStatus cluster = counts.cluster(name);
-        if (disks.isPresent()) {
+        if (disks.isPresent() || erasure.isPresent()) {
             counts.requireDiskClasses();
+        }
+        int copies = Objects.requireNonNullElse(replicas, cluster.getReplicas());
+        Optional<ErasureForecast> forecast = erasure.flatMap(given -> counts.forecast(cluster, given));
+        DiskPolicyOptions.confirm(forecast.stream().toList(), copies, confirmation, err());
+        if (erasure.isPresent()) {
+            DiskPolicyOptions.confirmChange(
+                    cluster.getFigures().getErasure(), erasure.get(), copies, confirmation, err());
         }
         if (replicas != null) {
             setReplicas(counts, cluster, replicas, confirmation);
@@ -117,6 +128,14 @@ final class ClusterCommand extends BaseCommand {
             counts.setDisks(cluster, disks.get());
             out().println("cluster " + name + " stores data on " + DiskPolicyOptions.describe(disks.get(), "any disk"));
             out().println(DiskPolicyOptions.FOLLOW);
+        }
+        if (erasure.isPresent()) {
+            counts.setErasure(cluster, erasure.get());
+            forecast.ifPresent(known -> out().println(known.survival() + "\n"
+                    + known.savings(copies, Math.max(0, cluster.getTotalBytes() - cluster.getFreeBytes()))));
+            out().println("by default, the data of cluster " + name + " is "
+                    + DiskPolicyOptions.describe(erasure.get(), "not erasure-coded"));
+            out().println(DiskPolicyOptions.FOLLOW_ERASURE);
         }
     }
 

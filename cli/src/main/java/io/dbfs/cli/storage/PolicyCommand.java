@@ -2,6 +2,8 @@ package io.dbfs.cli.storage;
 
 import com.google.gson.JsonObject;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ErasureForecast;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.admin.tree.PolicyAdmin;
 import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.admin.tree.ReplicaCountAdmin.Change;
@@ -14,8 +16,11 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ClassParts;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.StorageClass;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code dbfs policy}. */
 @Command(
         name = "policy",
-        description = "Controls the replicas, disk class and mirroring of a directory's files.",
+        description = "Controls the replicas, erasure coding, disk class and mirroring of a directory's files.",
         footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
 final class PolicyCommand extends BaseCommand {
     /** The settings to change, of which there is at least one. */
@@ -53,10 +58,11 @@ final class PolicyCommand extends BaseCommand {
             description = {
                 "Sets the placement policy for new files in a directory.",
                 "New subdirectories inherit the policy. Existing files stay in their current clusters, and change their number of"
-                        + " replicas and disk class only with --recursive. Lowering the number asks for confirmation. The number of replicas and the disk options can be changed independently."
+                        + " replicas, erasure coding and disk class only with --recursive. Lowering the redundancy asks for confirmation. Each of the three can be changed independently."
             },
             footer = {
                 "dbfs policy set /projects --replicas 3 --recursive",
+                "dbfs policy set /archive --erasure 4+2 --after 1d --recursive",
                 "dbfs policy set /scratch --class ssd --move-to hdd --after 7d",
                 "dbfs policy set /projects --mirror --recursive"
             })
@@ -72,7 +78,7 @@ final class PolicyCommand extends BaseCommand {
             @Option(
                             names = "--recursive",
                             description =
-                                    "Also apply the policy to all existing subdirectories, and the number of replicas and the disk class to existing files.")
+                                    "Also apply the policy to all existing subdirectories, and the number of replicas, erasure coding and the disk class to existing files.")
                     boolean recursive,
             @Mixin Confirmation confirmation)
             throws IOException {
@@ -82,6 +88,7 @@ final class PolicyCommand extends BaseCommand {
         String replicas = policy.replicas;
         int count = replicas == null ? 0 : parseReplicas(replicas);
         Optional<DiskPolicy> disks = policy.policy();
+        Optional<ErasurePolicy> erasure = policy.erasure();
 
         PolicyAdmin policies = system.admin().policies();
         ReplicaCountAdmin counts = system.admin().replicaCounts();
@@ -92,6 +99,9 @@ final class PolicyCommand extends BaseCommand {
                     .clusters()
                     .forEach(cluster -> DiskPolicyOptions.warnOfMissingClasses(disks.get(), cluster, err()));
         }
+        int copies = replicas == null ? directory.getStorageClass().getReplicas() : count;
+        erasure.ifPresent(given -> counts.requireDiskClasses());
+        List<ErasureForecast> forecasts = erasure.map(counts::forecast).orElse(List.of());
         if (replicas != null) {
             counts.requireHosts(count);
             if (!confirmation.isGiven() && counts.lowers(directory, count, recursive, progress())) {
@@ -99,32 +109,65 @@ final class PolicyCommand extends BaseCommand {
                         ReplicasText.lowering((recursive ? "files below " : "new files in ") + path, count), err());
             }
         }
+        DiskPolicyOptions.confirm(forecasts, copies, confirmation, err());
+        if (erasure.isPresent() || replicas != null) {
+            confirmChange(system.admin().clusters(), directory.getStorageClass(), change(policy, count), confirmation);
+        }
         if (policy.mirror || policy.any) {
-            long id = directory.getId();
-            long directories = recursive ? policies.setBelow(id, policy.mirror) : policies.set(id, policy.mirror);
-            out().println("new files in " + tree(path, directories) + " are stored in "
-                    + (policy.mirror ? "a mirrored cluster" : "any cluster"));
+            setMirror(policies, path, directory.getId(), policy.mirror, recursive);
         }
-        if (replicas != null || disks.isPresent()) {
-            ClassParts withDisks = replicas == null ? ClassParts.PART_DISKS : ClassParts.PARTS_ALL;
-            apply(
-                    counts,
-                    path,
-                    directory,
-                    new Change(
-                            StorageClasses.of(count, disks.orElse(DiskPolicy.getDefaultInstance())),
-                            disks.isPresent() ? withDisks : ClassParts.PART_REPLICAS),
-                    recursive);
+        long bytes = recursive && !forecasts.isEmpty() ? system.admin().estimateBytes(path) : 0;
+        forecasts.forEach(forecast -> out().println(forecast.survival() + "\n" + forecast.savings(copies, bytes)));
+        if (replicas != null || disks.isPresent() || erasure.isPresent()) {
+            apply(counts, path, directory, change(policy, count), recursive);
         }
+    }
+
+    private void confirmChange(
+            List<ClusterStatus> clusters, StorageClass before, Change change, Confirmation confirmation)
+            throws IOException {
+        StorageClass after = StorageClasses.change(before, change.storage(), change.parts());
+        for (ClusterStatus cluster : clusters) {
+            ErasurePolicy usual = cluster.getFigures().getErasure();
+            DiskPolicyOptions.confirmChange(
+                    StorageClasses.erasure(before, usual),
+                    StorageClasses.erasure(after, usual),
+                    after.getReplicas() == 0 ? Math.max(1, cluster.getReplicas()) : after.getReplicas(),
+                    confirmation,
+                    err());
+        }
+    }
+
+    private void setMirror(PolicyAdmin policies, String path, long id, boolean mirror, boolean recursive) {
+        long directories = recursive ? policies.setBelow(id, mirror) : policies.set(id, mirror);
+        out().println("new files in " + tree(path, directories) + " are stored in "
+                + (mirror ? "a mirrored cluster" : "any cluster"));
+    }
+
+    private static Change change(Policy policy, int replicas) {
+        Optional<DiskPolicy> disks = policy.policy();
+        StorageClass.Builder storage =
+                StorageClasses.of(replicas, disks.orElse(DiskPolicy.getDefaultInstance())).toBuilder();
+        policy.erasure().ifPresent(storage::setErasure);
+        ClassParts withDisks = policy.replicas == null ? ClassParts.PART_DISKS : ClassParts.PARTS_ALL;
+        ClassParts withoutDisks = policy.replicas == null ? ClassParts.PART_ERASURE : ClassParts.PART_REPLICAS;
+        return new Change(storage.build(), disks.isPresent() ? withDisks : withoutDisks);
     }
 
     private static String describe(Change change) {
         String disks =
                 "stored on " + DiskPolicyOptions.describe(change.storage().getDisks(), "the cluster's disk class");
-        return change.parts() == ClassParts.PART_DISKS
-                ? " are " + disks
-                : " get " + ReplicasText.count(change.storage().getReplicas())
-                        + (change.parts() == ClassParts.PARTS_ALL ? ", " + disks : "");
+        String erasure = " are "
+                + DiskPolicyOptions.describe(
+                        change.storage().getErasure(), "erasure-coded only if the cluster's default applies");
+        if (change.parts() == ClassParts.PART_ERASURE) {
+            return erasure;
+        }
+        return (change.parts() == ClassParts.PART_DISKS
+                        ? " are " + disks
+                        : " get " + ReplicasText.count(change.storage().getReplicas())
+                                + (change.parts() == ClassParts.PARTS_ALL ? ", " + disks : ""))
+                + (change.storage().hasErasure() ? ", and" + erasure : "");
     }
 
     private static int parseReplicas(String text) {
@@ -149,7 +192,8 @@ final class PolicyCommand extends BaseCommand {
         ReplicaCountAdmin.Changed changed = counts.setBelow(directory.getId(), change, progress());
         out().println(changed.files() + (changed.files() == 1 ? " file" : " files") + " and all new files in "
                 + tree(path, changed.directories()) + describe(change));
-        out().println(change.parts() == ClassParts.PART_DISKS ? DiskPolicyOptions.FOLLOW : ReplicasText.FOLLOW);
+        String follow = change.parts() == ClassParts.PART_DISKS ? DiskPolicyOptions.FOLLOW : ReplicasText.FOLLOW;
+        out().println(change.storage().hasErasure() ? DiskPolicyOptions.FOLLOW_ERASURE : follow);
     }
 
     private static String tree(String path, long directories) {
@@ -184,12 +228,20 @@ final class PolicyCommand extends BaseCommand {
         json.addProperty("move_to", disks.map(DiskPolicyView::moveTo).orElse(""));
         json.addProperty(
                 "after_seconds", disks.map(DiskPolicyView::afterSeconds).orElse(0));
+        Optional<ErasurePolicyView> erasure = Optional.ofNullable(
+                ErasurePolicyView.of(directory.getStorageClass().getErasure()));
+        json.addProperty("erasure", erasure.map(ErasurePolicyView::shape).orElse(""));
+        json.addProperty(
+                "erasure_after_seconds",
+                erasure.map(ErasurePolicyView::afterSeconds).orElse(0));
         json.addProperty("unfinished", directory.getClassUnfinished());
         output.println(
                 json,
                 path + ": new files are stored in " + text(isMirrored, homes)
                         + (replicas == 0 ? "" : "\n" + path + ": new files get " + ReplicasText.count(replicas))
                         + disks.map(given -> "\n" + path + ": new files are stored on " + given.describe())
+                                .orElse("")
+                        + erasure.map(given -> "\n" + path + ": new files are " + given.describe())
                                 .orElse("")
                         + (directory.getClassUnfinished()
                                 ? "\n" + path

@@ -73,7 +73,8 @@ final class WhatIfCommand extends BaseCommand {
                             ? " and can take over: dbfs cluster fail " + report.cluster()
                             : " and cannot take over while the supernode has no quorum"));
         }
-        out.println("  chunks with one replica left: " + report.lastCopies());
+        out.println("  chunks with one replica left: " + report.lastCopies()
+                + (report.lastCopies() == 0 ? "" : " (including encoded chunks without a spare shard)"));
         if (report.bytesToCopy() == 0) {
             out.println("  to re-replicate: nothing");
             return;

@@ -47,18 +47,23 @@ final class WhyCommand extends BaseCommand {
                 + ReplicasText.count(report.replicas())
                 + Optional.ofNullable(report.disks())
                         .map(disks -> " on " + disks.describe())
+                        .orElse("")
+                + Optional.ofNullable(report.erasure())
+                        .map(erasure -> ", " + erasure.describe())
                         .orElse(""));
         for (CopyGroup group : report.groups()) {
+            Optional<CopyGroup.Shards> shards = Optional.ofNullable(group.shards());
             out.println("  " + group.chunks() + (group.chunks() == 1 ? " chunk, " : " chunks, ")
                     + Quantities.describeBytes(group.bytes()) + ": "
                     + (group.nodes().isEmpty()
                             ? "no readable replica"
-                            : "on "
+                            : shards.map(known -> known.shape() + " shards ").orElse("") + "on "
                                     + group.nodes().stream()
                                             .map(report::located)
                                             .collect(Collectors.joining(", ")))
                     + (group.missing().isEmpty() ? "" : "; dead: " + String.join(", ", group.missing()))
                     + (group.damaged().isEmpty() ? "" : "; damaged: " + String.join(", ", group.damaged())));
+            shards.ifPresent(known -> out.println("    " + known.survival()));
             if (!group.nodes().isEmpty()) {
                 out.println("    verified since: " + verified(group));
             }

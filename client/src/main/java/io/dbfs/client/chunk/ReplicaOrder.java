@@ -99,4 +99,8 @@ final class ReplicaOrder {
                 key -> new Node(
                         localHosts.contains(HostPort.parse(key.address()).host()), nanoClock.getAsLong()));
     }
+
+    boolean isAvoided(ChunkReplica replica) {
+        return node(replica).avoidedUntilNanos - nanoClock.getAsLong() > 0;
+    }
 }

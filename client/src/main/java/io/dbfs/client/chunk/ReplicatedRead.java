@@ -7,12 +7,15 @@ import io.dbfs.common.FsException;
 import io.dbfs.rpc.bulk.ChunkRead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One read of a chunk, which tries replica after replica. A slow replica is hedged by a second one: one attempt reads into the
  * target, the other into a buffer of its own. The result completes only when no attempt can write into the target any more.
+ *
+ * <p>The range of an encoded chunk is first read from its shard. The further attempts ask nodes to rebuild it.
  */
 final class ReplicatedRead {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedRead.class);
@@ -28,6 +33,9 @@ final class ReplicatedRead {
     private final int offset;
     private final ByteBuffer target;
     private final List<ChunkReplica> order;
+    /** The shard that the first attempt reads. */
+    private final Optional<ChunkPlacement> shard;
+
     private final Function<ChunkReplica, ChunkRead> reads;
     private final Executor executor;
     private final LateReads lateReads;
@@ -51,7 +59,13 @@ final class ReplicatedRead {
     private boolean damageFound;
 
     /** A read from one replica. */
-    private record Attempt(ChunkReplica replica, ChunkRead read, ByteBuffer buffer, boolean intoTarget) {}
+    private record Attempt(
+            ChunkPlacement file,
+            int offset,
+            ChunkReplica replica,
+            ChunkRead read,
+            ByteBuffer buffer,
+            boolean intoTarget) {}
 
     /**
      * @param reads creates a read from one replica, without starting it
@@ -76,7 +90,22 @@ final class ReplicatedRead {
         this.replicas = replicas;
         this.unusable = unusable;
         this.listener = listener;
-        this.order = unusable.last(chunk.chunk(), replicas.order(chunk.replicas(), chunk.slow()));
+        List<ChunkReplica> nodes = unusable.last(chunk.chunk(), replicas.order(chunk.replicas(), chunk.slow()));
+        this.shard = chunk.layout()
+                .holding(offset, target.remaining())
+                .filter(direct -> !replicas.isAvoided(direct.replicas().get(0)));
+        this.order = shard.map(direct -> startingWith(direct.replicas().get(0), nodes))
+                .orElse(nodes);
+    }
+
+    /** If the shard's process is slow, another one should rebuild the range. */
+    private static List<ChunkReplica> startingWith(ChunkReplica holder, List<ChunkReplica> nodes) {
+        return Stream.concat(
+                        Stream.of(holder),
+                        nodes.stream()
+                                .sorted(Comparator.comparing(
+                                        node -> node.address().equals(holder.address()))))
+                .toList();
     }
 
     CompletableFuture<Void> result() {
@@ -105,11 +134,18 @@ final class ReplicatedRead {
             if (over || tried == order.size()) {
                 return false;
             }
+            boolean isDirect = tried == 0 && shard.isPresent();
             ChunkReplica replica = order.get(tried++);
             boolean intoTarget = !targetInUse;
             targetInUse = true;
             ByteBuffer buffer = intoTarget ? target.duplicate() : ByteBuffer.allocateDirect(target.remaining());
-            attempt = new Attempt(replica, reads.apply(replica), buffer, intoTarget);
+            attempt = new Attempt(
+                    isDirect ? shard.orElseThrow() : chunk,
+                    isDirect ? chunk.layout().offsetInShard(offset) : offset,
+                    replica,
+                    reads.apply(replica),
+                    buffer,
+                    intoTarget);
             running.add(attempt);
             completedByNext = tried < order.size() ? replicas.completedBy(order.get(tried)) : 0;
             replicas.started(replica);
@@ -135,7 +171,11 @@ final class ReplicatedRead {
     private void run(Attempt attempt) {
         FsException failure = null;
         try {
-            attempt.read().read(chunk.chunk(), chunk.capability(), offset, attempt.buffer());
+            attempt.read()
+                    .read(attempt.file().chunk(), attempt.file().capability(), attempt.offset(), attempt.buffer());
+            if (attempt.read().wasFromShards()) {
+                unusable.readIndirectly(chunk);
+            }
         } catch (FsException e) {
             failure = e;
         }
@@ -182,7 +222,7 @@ final class ReplicatedRead {
             finishWhenFree();
             return;
         }
-        note(attempt.replica(), failure);
+        note(attempt.file(), attempt.replica(), failure);
         if (!readNext()) {
             failIfIdle();
         }
@@ -208,13 +248,13 @@ final class ReplicatedRead {
         result.complete(null);
     }
 
-    private void note(ChunkReplica replica, FsException failure) {
+    private void note(ChunkPlacement file, ChunkReplica replica, FsException failure) {
         boolean damaged = failure.errno() == Errno.EIO;
         if (damaged || isElsewhere(failure)) {
             // Not an error: replicas move, and files are overwritten while they are read.
             LOG.debug("read of chunk {} from {}: {}", chunk.chunk(), replica.node(), failure.getMessage());
-            if (unusable.found(chunk.chunk(), replica.node(), !damaged)) {
-                listener.badReplica(chunk, replica.node(), !damaged);
+            if (unusable.found(file.chunk(), replica.node(), !damaged)) {
+                listener.badReplica(file, replica.node(), !damaged);
             }
         } else if (failure.errno() == Errno.EACCES) {
             // The capability has expired. The reader fetches the extents again, which brings new capabilities.

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.ShardLayout;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
 import java.time.Duration;
@@ -21,10 +22,18 @@ final class UnusableReplicas {
     /** Whether the replica was missing rather than damaged. */
     private final Cache<Key, Boolean> found;
 
+    /** The layouts with which chunks had to be read through a node. The cluster may know a better one. */
+    private final Cache<ChunkId, ShardLayout> indirect;
+
     private record Key(ChunkId chunk, NodeId node) {}
 
     UnusableReplicas(LongSupplier nanoClock) {
-        this.found = Caffeine.newBuilder()
+        this.found = recent(nanoClock);
+        this.indirect = recent(nanoClock);
+    }
+
+    private static <K, V> Cache<K, V> recent(LongSupplier nanoClock) {
+        return Caffeine.newBuilder()
                 .maximumSize(ENTRIES_MAX)
                 .expireAfterWrite(REMEMBERED)
                 .ticker(nanoClock::getAsLong)
@@ -54,9 +63,16 @@ final class UnusableReplicas {
 
     /** Whether a node of the placement was found not to have the chunk. */
     boolean isOutdated(ChunkPlacement placement) {
+        if (indirect.estimatedSize() > 0 && placement.layout().equals(indirect.getIfPresent(placement.chunk()))) {
+            return true;
+        }
         return found.estimatedSize() > 0
                 && placement.replicas().stream()
                         .map(replica -> found.getIfPresent(new Key(placement.chunk(), replica.node())))
                         .anyMatch(Boolean.TRUE::equals);
+    }
+
+    void readIndirectly(ChunkPlacement placement) {
+        indirect.put(placement.chunk(), placement.layout());
     }
 }

@@ -95,32 +95,39 @@ public final class WireChunkTransport implements ChunkTransport {
 
     @Override
     public CompletableFuture<Void> read(ChunkPlacement chunk, int offset, ByteBuffer target) {
+        if (chunk.layout().spansShards(offset, target.remaining())) {
+            return readParts(chunk, offset, target, chunk.layout().shardBytes());
+        }
         ReplicatedRead read = begin(chunk, offset, target);
         if (chunk.replicas().size() < 2 || target.remaining() <= BlockChecksums.BLOCK_BYTES) {
             return read.result();
         }
         return read.result()
                 .exceptionallyCompose(failure -> read.isDamageFound()
-                        ? readBlocks(chunk, offset, target)
+                        ? readParts(chunk, offset, target, BlockChecksums.BLOCK_BYTES)
                         : CompletableFuture.failedFuture(failure));
     }
 
     @Override
     public boolean readLocal(ChunkPlacement chunk, int offset, ByteBuffer target) {
+        if (chunk.layout().isEncoded()) {
+            return chunk.layout()
+                    .holding(offset, target.remaining())
+                    .map(shard -> readLocal(shard, chunk.layout().offsetInShard(offset), target))
+                    .orElse(false);
+        }
         return files != null && files.readLocal(chunk, offset, target);
     }
 
-    /** Reads block by block, because no single replica has all blocks intact. */
-    private CompletableFuture<Void> readBlocks(ChunkPlacement chunk, int offset, ByteBuffer target) {
-        List<CompletableFuture<Void>> blocks = new ArrayList<>();
+    /** Reads shard by shard, or block by block if no single replica has all blocks intact. */
+    private CompletableFuture<Void> readParts(ChunkPlacement chunk, int offset, ByteBuffer target, int partBytes) {
+        List<CompletableFuture<Void>> parts = new ArrayList<>();
         for (int done = 0; done < target.remaining(); ) {
-            int toBlockEnd = BlockChecksums.BLOCK_BYTES - (offset + done) % BlockChecksums.BLOCK_BYTES;
-            int count = Math.min(toBlockEnd, target.remaining() - done);
-            ByteBuffer part = target.slice(target.position() + done, count);
-            blocks.add(begin(chunk, offset + done, part).result());
+            int count = Math.min(partBytes - (offset + done) % partBytes, target.remaining() - done);
+            parts.add(read(chunk, offset + done, target.slice(target.position() + done, count)));
             done += count;
         }
-        return CompletableFuture.allOf(blocks.toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -136,7 +143,7 @@ public final class WireChunkTransport implements ChunkTransport {
         read.readNext();
         hedges.earn();
         if (chunk.replicas().size() > 1 && !read.result().isDone()) {
-            hedge(read, length);
+            hedge(read, length, options.sharesReads() && !chunk.layout().isEncoded());
         }
         CompletableFuture<Void> unused =
                 read.result().thenRun(() -> latencies.took(length, nanoClock.getAsLong() - startNanos));
@@ -148,7 +155,7 @@ public final class WireChunkTransport implements ChunkTransport {
     }
 
     /** Also sends a slow read to a faster replica, or after a delay to any other replica if the budget allows it. */
-    private void hedge(ReplicatedRead read, int length) {
+    private void hedge(ReplicatedRead read, int length, boolean shares) {
         long lateNanos = options.hedgeAfterMin().toNanos();
         long slowNanos = latencies.slowAfterNanos(length);
         ScheduledFuture<?> second = timer.schedule(
@@ -156,7 +163,7 @@ public final class WireChunkTransport implements ChunkTransport {
                     if (read.result().isDone()) {
                         return;
                     }
-                    if (options.sharesReads()) {
+                    if (shares) {
                         late.add(read);
                     }
                     ScheduledFuture<?> unused =

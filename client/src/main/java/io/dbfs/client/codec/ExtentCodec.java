@@ -7,8 +7,10 @@ import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.ShardLayout;
 import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.NodeId;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
@@ -16,6 +18,7 @@ import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.OpenReply;
 import io.dbfs.proto.RewriteExtents;
+import io.dbfs.proto.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,11 +93,32 @@ final class ExtentCodec {
                                             chunk.getDeadReplica(),
                                             Set.copyOf(chunk.getSlowReplicasList().stream()
                                                     .map(NodeId::new)
-                                                    .toList())),
+                                                    .toList()),
+                                            layout(chunk, replicas)),
                                     chunk.getLength(),
                                     0));
         }
         return sources;
+    }
+
+    private static ShardLayout layout(ChunkInfo chunk, Map<Integer, ChunkReplica> nodes) {
+        if (!chunk.hasStripe()) {
+            return ShardLayout.NONE;
+        }
+        ErasureShape shape = ErasureShape.of(chunk.getStripe());
+        Map<Integer, ChunkPlacement> shards = new HashMap<>();
+        for (Shard shard : chunk.getStripe().getShardsList()) {
+            ChunkReplica node = nodes.get(shard.getNodeId());
+            if (node != null && shard.getIndex() < shape.data() && !shard.getDamaged() && !shard.getUnreachable()) {
+                shards.putIfAbsent(
+                        shard.getIndex(),
+                        new ChunkPlacement(
+                                new ChunkId(shard.getId()),
+                                List.of(node),
+                                PlacementCodec.capability(shard.getCapability())));
+            }
+        }
+        return new ShardLayout(shape.shardBytes(chunk.getLength()), Map.copyOf(shards));
     }
 
     /** Converts an extent of a commit. */

@@ -38,7 +38,8 @@ public final class InodeCodec {
                 inode.getParent() == 0 ? null : new InodeId(inode.getParent()),
                 PolicyCodec.policy(
                         inode.getStorageClass().getReplicas(),
-                        inode.getStorageClass().getDisks()));
+                        inode.getStorageClass().getDisks(),
+                        inode.getStorageClass().getErasure()));
     }
 
     /** Converts a file's attributes from its cluster. */

@@ -96,6 +96,7 @@ public final class NameCommandCodec {
         if (command instanceof NameCommand.CreateUnnamed create) {
             CreateUnnamedOperation.Builder unnamed = CreateUnnamedOperation.newBuilder();
             PolicyCodec.disks(create.policy()).ifPresent(unnamed::setDisks);
+            PolicyCodec.erasure(create.policy()).ifPresent(unnamed::setErasure);
             return operation.setCreateUnnamed(unnamed.setParent(create.parent().value())
                     .setMode(create.mode())
                     .setUmask(caller.umask())

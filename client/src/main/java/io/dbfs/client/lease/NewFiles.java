@@ -21,6 +21,7 @@ import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.KeptContents;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +136,7 @@ final class NewFiles {
                 NewFile file = new NewFile(
                         new ClusterId(JournalRules.home(entry.entry().getDecided())));
                 file.contents = contents;
-                file.policy = PolicyCodec.policy(kept.getReplicas(), kept.getDisks());
+                file.policy = PolicyCodec.policy(kept.getReplicas(), kept.getDisks(), kept.getErasure());
                 file.record = record;
                 files.put(entry.newFile(), file);
                 added(contents);
@@ -172,6 +173,7 @@ final class NewFiles {
                     .setCommit(ContentsCodec.commit(contents.commit()))
                     .setReplicas(file.policy.replicas())
                     .setDisks(PolicyCodec.disks(file.policy).orElse(DiskPolicy.getDefaultInstance()))
+                    .setErasure(PolicyCodec.erasure(file.policy).orElse(ErasurePolicy.getDefaultInstance()))
                     .build();
             KeptRecord replaced = file.record;
             file.record = store.addEffect(

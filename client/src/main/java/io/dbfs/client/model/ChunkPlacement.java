@@ -13,13 +13,15 @@ import java.util.Set;
  * @param capability grants access to a mount that is limited to an export
  * @param hasDeadReplica whether a further replica is on a dead node, which may return
  * @param slow the nodes with hard disks, if another replica is on an SSD
+ * @param layout the shards of an encoded chunk; each of {@code replicas} still serves all of it
  */
 public record ChunkPlacement(
         ChunkId chunk,
         List<ChunkReplica> replicas,
         SignedCapability capability,
         boolean hasDeadReplica,
-        Set<NodeId> slow) {
+        Set<NodeId> slow,
+        ShardLayout layout) {
     public ChunkPlacement {
         replicas = List.copyOf(replicas);
         if (replicas.isEmpty()) {
@@ -29,7 +31,7 @@ public record ChunkPlacement(
 
     /** A placement that lists all replicas. */
     public ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
-        this(chunk, replicas, capability, /* hasDeadReplica= */ false, Set.of());
+        this(chunk, replicas, capability, /* hasDeadReplica= */ false, Set.of(), ShardLayout.NONE);
     }
 
     /** A placement without a capability. */

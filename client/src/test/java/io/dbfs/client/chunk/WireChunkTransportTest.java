@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.ShardLayout;
 import io.dbfs.client.model.StoredChunk;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
@@ -231,7 +232,8 @@ class WireChunkTransportTest {
     @Test
     void aReadIsRetriedIfTheOnlyIntactReplicaMayBeOnADeadNode() {
         ChunkPlacement live = nodes.placement(9, 1);
-        ChunkPlacement chunk = new ChunkPlacement(live.chunk(), live.replicas(), live.capability(), true, Set.of());
+        ChunkPlacement chunk =
+                new ChunkPlacement(live.chunk(), live.replicas(), live.capability(), true, Set.of(), ShardLayout.NONE);
         Throwable cause =
                 assertThrows(ExecutionException.class, () -> read(chunk, 0, 10)).getCause();
         assertTrue(ChunkTransport.isUnreachable(assertInstanceOf(FsException.class, cause)));

@@ -194,12 +194,18 @@ final class ContentsRules {
     /** A pack also holds files outside the export, so only the leader reads it. */
     private static List<ChunkInfo> readable(List<ChunkInfo> chunks, LimitedCaller caller) {
         return chunks.stream()
-                .map(chunk -> chunk.getPack()
-                        ? chunk
-                        : chunk.toBuilder()
-                                .setCapability(caller.signChunk(chunk.getId(), Right.READ))
-                                .build())
+                .map(chunk -> chunk.getPack() ? chunk : signed(chunk, caller))
                 .toList();
+    }
+
+    private static ChunkInfo signed(ChunkInfo chunk, LimitedCaller caller) {
+        ChunkInfo.Builder signed = chunk.toBuilder().setCapability(caller.signChunk(chunk.getId(), Right.READ));
+        if (chunk.hasStripe()) {
+            signed.getStripeBuilder().getShardsBuilderList().stream()
+                    .filter(shard -> shard.getIndex() < chunk.getStripe().getDataShards())
+                    .forEach(shard -> shard.setCapability(caller.signChunk(shard.getId(), Right.READ)));
+        }
+        return signed.build();
     }
 
     private static StatRequest stat(StatRequest request, LimitedCaller caller) {

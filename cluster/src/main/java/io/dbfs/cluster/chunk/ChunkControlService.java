@@ -11,6 +11,7 @@ import io.dbfs.proto.SyncChunksRequest;
 import io.dbfs.rpc.request.ServedRequest;
 import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +27,28 @@ public final class ChunkControlService extends ChunkControlGrpc.ChunkControlImpl
     @Override
     public void syncChunks(SyncChunksRequest request, StreamObserver<SyncChunksReply> responses) {
         ServedRequest.waitFor(RequestWait.DISK);
-        disks.call(request.getNodeId(), disk -> sync(disk, request, responses), refusal -> reply(responses, refusal));
+        List<ChunkId> chunks =
+                request.getChunkIdsList().stream().map(ChunkId::new).toList();
+        CompletableFuture<Refusal> unused = sync(request.getNodeId(), chunks)
+                .thenCompose(result -> disks.sharded()
+                        .filter(sharded -> result.getErrno() == Errno.ENOENT.code())
+                        .map(sharded ->
+                                sharded.withoutDurable(chunks).thenCompose(rest -> sync(request.getNodeId(), rest)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(result)))
+                .whenComplete((result, failure) -> reply(responses, failure == null ? result : refusal(failure)));
     }
 
-    private static void sync(ServedDisk disk, SyncChunksRequest request, StreamObserver<SyncChunksReply> responses) {
-        CompletableFuture<Void> unused = CompletableFuture.completedFuture(request.getChunkIdsList())
-                .thenCompose(
-                        ids -> disk.store.sync(ids.stream().map(ChunkId::new).toList(), disk.damaged))
-                .whenComplete((ignored, failure) -> reply(responses, refusal(failure)));
+    private CompletableFuture<Refusal> sync(int node, List<ChunkId> chunks) {
+        CompletableFuture<Refusal> result = new CompletableFuture<>();
+        disks.call(
+                node,
+                disk -> {
+                    CompletableFuture<Void> unused = CompletableFuture.completedFuture(chunks)
+                            .thenCompose(ids -> disk.store.sync(ids, disk.damaged))
+                            .whenComplete((ignored, failure) -> result.complete(refusal(failure)));
+                },
+                result::complete);
+        return result;
     }
 
     private static Refusal refusal(@Nullable Throwable failure) {

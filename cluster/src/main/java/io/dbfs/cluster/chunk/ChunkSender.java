@@ -52,9 +52,11 @@ final class ChunkSender {
     /**
      * Sends the requested range; on a failure, a refusal in place of the rest.
      *
+     * @return false if the chunk may be encoded and has no replica here, in which case nothing was sent
      * @throws IOException if the client disconnects or stalls
      */
-    void send(ChunkReadRequest request) throws IOException {
+    boolean send(ChunkReadRequest request, boolean mayBeEncoded) throws IOException {
+        int at = request.getOffset();
         ChunkId id = new ChunkId(request.getChunkId());
         try {
             requireValid(id, request);
@@ -64,7 +66,7 @@ final class ChunkSender {
                 socket = sharing.socket();
             }
             int end = request.getOffset() + request.getLength();
-            for (int at = request.getOffset(); at < end; ) {
+            while (at < end) {
                 // Later frames start on a block boundary, so that no block is read twice.
                 int room = options.readFrameBytes() - at % BlockChecksums.BLOCK_BYTES;
                 int count = Math.min(room, end - at);
@@ -73,10 +75,40 @@ final class ChunkSender {
                 at += count;
             }
         } catch (FsException e) {
+            if (mayBeEncoded && e.errno() == Errno.ENOENT && at == request.getOffset()) {
+                return false;
+            }
             if (e.errno() == Errno.EIO) {
                 LOG.warn("read of chunk {}: {}", id, e.getMessage());
             }
             refuse(client, e);
+        }
+        return true;
+    }
+
+    /** As {@link #send}, for an encoded chunk. It does not use the store. */
+    void sendFromShards(ChunkReadRequest request, ShardedChunks sharded) throws IOException {
+        ByteBuffer buffer = buffers.takeBeyondLimit(options.readFrameBytes());
+        try {
+            int end = request.getOffset() + request.getLength();
+            for (int at = request.getOffset(); at < end; at += options.readFrameBytes()) {
+                ByteBuffer frame = buffer.slice(0, Math.min(options.readFrameBytes(), end - at));
+                sharded.read(new ChunkId(request.getChunkId()), at, frame);
+                sentBytes.add(frame.remaining());
+                WireDeadline deadline = client.within(options.stallTimeout());
+                try (deadline) {
+                    client.send(
+                            header(at, BlockChecksums.ofPieces(at, frame))
+                                    .setFromShards(true)
+                                    .build()
+                                    .toByteArray(),
+                            frame);
+                }
+            }
+        } catch (FsException e) {
+            refuse(client, e);
+        } finally {
+            buffers.release(buffer);
         }
     }
 

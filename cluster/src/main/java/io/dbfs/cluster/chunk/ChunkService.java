@@ -7,6 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.Refusals;
+import io.dbfs.common.ShardIds;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.log.CurrentOperation;
@@ -207,19 +208,23 @@ public final class ChunkService implements WireService, AutoCloseable {
             return;
         }
         long began = source.traffic().exchanges().begin();
+        ChunkSender sender = new ChunkSender(
+                source.store,
+                readBuffers,
+                options,
+                client,
+                sharing,
+                source.traffic().sent());
+        Optional<ShardedChunks> sharded = ShardIds.isShard(request.getChunkId()) ? Optional.empty() : disks.sharded();
         try {
-            new ChunkSender(
-                            source.store,
-                            readBuffers,
-                            options,
-                            client,
-                            sharing,
-                            source.traffic().sent())
-                    .send(request);
+            if (sender.send(request, sharded.isPresent())) {
+                return;
+            }
         } finally {
             source.traffic().exchanges().end(began);
             source.reads.release();
         }
+        sender.sendFromShards(request, sharded.orElseThrow());
     }
 
     private boolean isAdmitted(ServedDisk source) {

@@ -14,6 +14,17 @@ import java.util.function.Consumer;
 public final class ServedDisks {
     private final List<ServedDisk> disks = new CopyOnWriteArrayList<>();
     private volatile boolean hasSeveral;
+    private volatile Optional<ShardedChunks> sharded = Optional.empty();
+
+    /** Lets all disks serve the cluster's encoded chunks. */
+    public void serve(ShardedChunks chunks) {
+        sharded = Optional.of(chunks);
+    }
+
+    /** Returns nothing if the cluster has no encoded chunks. */
+    Optional<ShardedChunks> sharded() {
+        return sharded.filter(ShardedChunks::mayExist);
+    }
 
     public void add(ServedDisk disk) {
         disks.add(disk);

@@ -5,6 +5,7 @@ import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.LockTables;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;
+import io.dbfs.cluster.contents.state.StripeCommands;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.StorageClasses;
@@ -143,6 +144,9 @@ public final class ContentsMachine implements StateMachine {
                 state.cluster()
                         .setDisks(
                                 StorageClasses.of(0, command.getSetDiskPolicy()).getDisks());
+            case SET_ERASURE_POLICY -> StripeCommands.setPolicy(state, command.getSetErasurePolicy());
+            case ADD_SHARDS -> StripeCommands.add(state, command.getAddShards());
+            case KEEP_LAYOUTS -> StripeCommands.keep(state, command.getKeepLayouts());
             case RECLASSIFY -> Reclassification.advance(state, command.getReclassify());
             case ABANDON_CHUNKS -> Abandon.apply(state, command.getAbandonChunks());
             case FORGET_ABANDONED -> Abandon.forget(state);

@@ -27,7 +27,7 @@ final class ReplicaCommands {
     /** Loading a chunk's record is enough: every loaded record is re-evaluated at the command's end. */
     static void refresh(ContentsState state, RefreshChunks command) {
         state.chunks().setShortOfSpace(command.getShortOfSpaceList());
-        command.getChunkIdsList().forEach(chunk -> state.chunks().find(new ChunkId(chunk)));
+        command.getChunkIdsList().forEach(chunk -> state.chunks().findOwner(new ChunkId(chunk)));
     }
 
     static void confirmDropped(ContentsState state, ConfirmDropped command) {

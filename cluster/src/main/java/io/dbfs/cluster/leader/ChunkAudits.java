@@ -114,8 +114,10 @@ final class ChunkAudits {
 
     private CompletableFuture<CheckChunksReply> apply(CheckChunksRequest request, ChunkAudit audit) {
         int node = request.getNodeId();
-        CheckChunksReply.Builder reply =
-                CheckChunksReply.newBuilder().addAllVerify(audit.missing()).setConfirm(request.getConfirms());
+        CheckChunksReply.Builder reply = CheckChunksReply.newBuilder()
+                .addAllVerify(audit.missing())
+                .addAllUnknownShards(audit.unknownShards())
+                .setConfirm(request.getConfirms());
         List<Long> added = new ArrayList<>(audit.garbage());
         if (!request.getConfirms()) {
             // A node of an earlier release cannot compare its chunks with their records.

@@ -3,6 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ChunkIdRange;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.common.ShardIds;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.ReservedIds;
 import io.dbfs.machine.runtime.Timeline;
@@ -72,6 +73,7 @@ final class ChunkIds {
         Timeline timeline = view.timeline();
         long base = ChunkIdRange.first(cluster.getChunkRange());
         return stored.stream()
+                .map(ShardIds::issued)
                 .filter(id -> id >= base
                         && id - base < Timeline.SKIP_LIMIT
                         && timeline.isNewEvidence(id, cluster.getNextChunkId()))

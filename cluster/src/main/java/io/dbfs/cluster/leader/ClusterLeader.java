@@ -13,6 +13,7 @@ import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.member.VoterPolicy;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
+import io.dbfs.cluster.task.ErasurePlanner;
 import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.cluster.task.SettlePolicy;
@@ -77,6 +78,8 @@ public final class ClusterLeader implements AutoCloseable {
     private final AbandonedChunkWatermark watermark;
     private final WorkBackoff backoff;
     private final CopyPlanner copies;
+    private final ErasurePlanner erasure;
+    private final StripesService stripesService;
     private final CompactPlanner compactions;
     private final VerifyQueue verify = new VerifyQueue();
     private final NodeWork work;
@@ -137,6 +140,7 @@ public final class ClusterLeader implements AutoCloseable {
         space = new LeaderSpace(nodes, group.group()::members, room, group.group()::stepDownFor);
         backoff = new WorkBackoff(nanoClock);
         copies = new CopyPlanner(nodes, backoff, nanoClock);
+        erasure = new ErasurePlanner(nodes, backoff, ids, nanoClock);
         SettlePolicy settling = new SettlePolicy(nodes, time.wallClock());
         compactions = new CompactPlanner(nodes, backoff, settling, nanoClock);
         work = new NodeWork(copies, compactions, verify, backoff, nanoClock, settings.checkChunksEvery());
@@ -174,10 +178,15 @@ public final class ClusterLeader implements AutoCloseable {
 
         held = new HeldVersion(group::openView, nanoClock);
         mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied, held);
+        stripesService = new StripesService(group, replies, nodes, this, held);
         retained = new RetainedService(group, replies, nodes, packPorts);
         membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance, audits);
         locksService = new LocksService(group, replies, subscribers, settings.lockLease(), nanoClock);
         checksService = new ContentsChecksService(group, replies, nodes, work, settling, lostChunks);
+        followLeadership(chunkIds, background);
+    }
+
+    private void followLeadership(ChunkIds chunkIds, Executor background) {
         group.group().addListener(chunkIds::onLeadership);
         group.group().addListener(this::prepareTerm);
         group.group().addListener(now -> background.execute(() -> onLeadership(now)));
@@ -189,6 +198,7 @@ public final class ClusterLeader implements AutoCloseable {
                 contentsService.bindService(),
                 mirrorSource.bindService(),
                 retained.bindService(),
+                stripesService.bindService(),
                 membersService.bindService(),
                 watching.bindService(),
                 changeLog.bindService(),
@@ -220,6 +230,8 @@ public final class ClusterLeader implements AutoCloseable {
         replicaChanges.tick();
         try (ContentsView view = group.openView()) {
             copies.scanClasses(view, wallClock.instant());
+            erasure.tick(view, wallClock.instant(), copies.rebalances(), audits::hasReported)
+                    .ifPresent(this::propose);
         }
         maintenance.tick();
         lifecycle.tick();
@@ -340,6 +352,10 @@ public final class ClusterLeader implements AutoCloseable {
         return copies.overflowed();
     }
 
+    public ErasurePlanner erasure() {
+        return erasure;
+    }
+
     public LostChunks lostChunks() {
         return lostChunks;
     }
@@ -421,6 +437,7 @@ public final class ClusterLeader implements AutoCloseable {
         ids.reset();
         copied.reset();
         copies.clear();
+        erasure.clear();
         compactions.clear();
         verify.clear();
         backoff.clear();

@@ -4,8 +4,8 @@ import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.NodeMonitor;
+import io.dbfs.cluster.task.ChunkLocations;
 import io.dbfs.cluster.task.LossAssessment;
-import io.dbfs.cluster.task.WholeReplicas;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -158,7 +158,7 @@ final class ContentsQueries {
 
     private ChunkInfo chunk(ContentsView view, ChunkId id) {
         return view.chunk(id)
-                .map(record -> nodes.chunk(id, record.getLength(), WholeReplicas.wholeFirst(record))
+                .map(record -> ChunkLocations.of(nodes, id, record)
                         .setPack(record.getPack())
                         .build())
                 .orElseThrow(() ->

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
@@ -100,9 +101,7 @@ final class FileCheck {
         if (end > Integer.toUnsignedLong(chunk.get().getLength())) {
             return Optional.of(ContentsFaultKind.CHUNK_TOO_SHORT);
         }
-        List<Integer> damaged = chunk.get().getDamagedList();
-        boolean isLost = chunk.get().getReplicasList().stream()
-                .noneMatch(node -> living.contains(node) && !damaged.contains(node));
+        boolean isLost = Redundancy.fatalDisks(chunk.get(), living::contains) == 0;
         return isLost ? Optional.of(ContentsFaultKind.CHUNK_LOST) : Optional.empty();
     }
 

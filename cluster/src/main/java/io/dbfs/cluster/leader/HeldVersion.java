@@ -2,9 +2,13 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.ChunkId;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -23,6 +27,7 @@ final class HeldVersion {
     private final Supplier<ContentsView> views;
     private final LongSupplier nanoClock;
     private final Set<Long> chunks = new HashSet<>();
+    private final Map<Long, ChunkInfo> encoded = new HashMap<>();
     /** Open until the last page has been read. */
     private @Nullable ContentsView view;
 
@@ -45,7 +50,13 @@ final class HeldVersion {
         }
         renew();
         ReadFileReply page = reader.apply(open);
-        page.getChunksList().forEach(chunk -> chunks.add(chunk.getId()));
+        for (ChunkInfo chunk : page.getChunksList()) {
+            chunks.add(chunk.getId());
+            if (chunk.hasStripe()) {
+                encoded.put(chunk.getId(), chunk);
+                chunk.getStripe().getShardsList().forEach(shard -> chunks.add(shard.getId()));
+            }
+        }
         if (page.getEnd()) {
             closeView();
         }
@@ -55,7 +66,12 @@ final class HeldVersion {
     /** Whether a chunk must stay. Until the last page has been read, any chunk of the view may belong to the file. */
     synchronized boolean holds(ChunkId chunk) {
         return chunks.contains(chunk.value())
-                || (view != null && view.chunk(chunk).isPresent());
+                || (view != null && view.chunk(view.owner(chunk)).isPresent());
+    }
+
+    /** Returns the shards of a held chunk, whose record may be gone. */
+    synchronized Optional<ChunkInfo> encoded(ChunkId chunk) {
+        return Optional.ofNullable(encoded.get(chunk.value()));
     }
 
     synchronized void renew() {
@@ -72,6 +88,7 @@ final class HeldVersion {
     synchronized void release() {
         closeView();
         chunks.clear();
+        encoded.clear();
     }
 
     private void closeView() {

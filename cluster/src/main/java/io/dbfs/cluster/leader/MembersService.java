@@ -198,7 +198,9 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> observer) {
         replies.send(
                 "list of tasks",
-                whenReady(() -> group.read(view -> work.tasks(view, nodes, leader.lostChunks()))),
+                whenReady(() -> group.read(view -> work.tasks(view, nodes, leader.lostChunks()).toBuilder()
+                        .addAllWaiting(leader.erasure().waiting())
+                        .build())),
                 ListTasksReply.getDefaultInstance(),
                 observer);
     }
@@ -304,7 +306,12 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         leader.propose(reported(request));
         HeartbeatReply reply = group.readNow(view -> {
             work.finished(view, request);
-            return work.next(view, request, leader::isHeldForMirror);
+            HeartbeatReply next = work.next(view, request, leader::isHeldForMirror);
+            return next.toBuilder()
+                    .addAllCopies(
+                            leader.erasure().plan(view, request, request.getIdleWorkers() - next.getCopiesCount()))
+                    .setErasureUsed(view.cluster().getErasureUsed())
+                    .build();
         });
         return reply.toBuilder()
                 .setCheckChunks(reply.getCheckChunks() || isUnchecked(node))

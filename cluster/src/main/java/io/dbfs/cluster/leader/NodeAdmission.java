@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
@@ -32,6 +33,7 @@ import io.dbfs.proto.StoppingRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 
 /** Removes nodes, records planned stops, and lists nodes. No method blocks. */
 final class NodeAdmission {
@@ -253,12 +255,14 @@ final class NodeAdmission {
 
     /** Number of chunks without a replica on any other readable node. */
     private int lastCopies(int node) {
+        IntPredicate remains = other -> other != node && nodes.health(other) != Health.DEAD;
         return group.readNow(view -> {
             int[] count = new int[1];
             view.chunksOn(node, 0, chunk -> {
-                boolean elsewhere = view.chunk(chunk).stream()
-                        .flatMap(record -> record.getReplicasList().stream())
-                        .anyMatch(other -> other != node && nodes.health(other) != Health.DEAD);
+                boolean elsewhere = view.chunk(view.owner(chunk))
+                        .filter(record -> record.getReplicasList().stream().anyMatch(remains::test)
+                                || Redundancy.fatalDisks(record, remains) > 0)
+                        .isPresent();
                 count[0] += elsewhere ? 0 : 1;
                 return count[0] < LAST_COPIES_MAX;
             });

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
-import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.StorageClass;
@@ -39,7 +38,7 @@ final class PackBatch {
             long inode,
             long version,
             int replicas,
-            DiskPolicy disks,
+            StorageClass policies,
             List<Extent> extents,
             Collection<ChunkInfo> sources) {
         long bytes() {
@@ -70,7 +69,7 @@ final class PackBatch {
     StorageClass storageClass() {
         return files.values().stream()
                 .max(Comparator.comparingInt(Pieces::replicas))
-                .map(file -> StorageClasses.of(file.replicas(), file.disks()))
+                .map(file -> StorageClasses.of(file.replicas(), file.policies().getDisks()))
                 .orElseThrow();
     }
 

@@ -6,17 +6,18 @@ import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.NodeMonitor;
+import io.dbfs.cluster.task.ChunkLocations;
 import io.dbfs.cluster.task.SettlePolicy;
-import io.dbfs.cluster.task.WholeReplicas;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
-import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.StorageClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,8 +59,8 @@ final class Packer {
     private final int packBytes;
     private final BooleanSupplier isActive;
 
-    /** Files with different disk policies do not share a pack. */
-    private final Map<DiskPolicy, PackBatch> batches = new LinkedHashMap<>();
+    /** Files with different disk or erasure policies do not share a pack. */
+    private final Map<StorageClass, PackBatch> batches = new LinkedHashMap<>();
 
     private Instant lastPass = Instant.EPOCH;
     private long servedRequests;
@@ -174,13 +175,13 @@ final class Packer {
         if (pieces.extents().isEmpty()) {
             return;
         }
-        PackBatch open = batches.get(pieces.disks());
+        PackBatch open = batches.get(pieces.policies());
         if (open != null && !open.fits(pieces)) {
-            flush(pieces.disks());
+            flush(pieces.policies());
         } else if (open == null && batches.size() == BATCHES_MAX) {
             flush(batches.keySet().iterator().next());
         }
-        batches.computeIfAbsent(pieces.disks(), disks -> new PackBatch(packBytes))
+        batches.computeIfAbsent(pieces.policies(), policies -> new PackBatch(packBytes))
                 .add(pieces);
     }
 
@@ -204,9 +205,16 @@ final class Packer {
                 file.value(),
                 attributes.getVersion(),
                 ReplicaCounts.of(view.cluster(), attributes.getStorageClass()),
-                attributes.getStorageClass().getDisks(),
+                policies(view.cluster(), attributes.getStorageClass()),
                 extents,
                 sources.values().stream().flatMap(Optional::stream).toList());
+    }
+
+    /** Files with different numbers of replicas share packs, unless that would keep the cluster's erasure policy from applying. */
+    private static StorageClass policies(ContentsRecord cluster, StorageClass storage) {
+        return cluster.getErasure().getDataShards() > 0
+                ? storage
+                : storage.toBuilder().clearReplicas().build();
     }
 
     /** Returns a chunk if it is a pack that the file's bytes should leave. */
@@ -215,13 +223,12 @@ final class Packer {
         return view.chunk(chunk)
                 .filter(ChunkRecord::getPack)
                 .filter(record -> movesWhole || record.getWasteRank() != 0)
-                .map(record -> nodes.chunk(chunk, record.getLength(), WholeReplicas.wholeFirst(record))
-                        .setPack(true)
-                        .build());
+                .map(record ->
+                        ChunkLocations.of(nodes, chunk, record).setPack(true).build());
     }
 
-    private void flush(DiskPolicy disks) {
-        PackBatch batch = batches.remove(disks);
+    private void flush(StorageClass policies) {
+        PackBatch batch = batches.remove(policies);
         if (batch != null && isActive.getAsBoolean()) {
             writer.store(batch);
         }

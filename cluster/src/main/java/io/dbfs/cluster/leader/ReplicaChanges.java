@@ -70,7 +70,8 @@ final class ReplicaChanges {
     /** Changes the class of files. */
     CompletableFuture<SetReplicasReply> set(SetFileClassesRequest request) {
         if (request.getParts() != ClassParts.PART_REPLICAS
-                || request.getStorageClass().hasDisks()) {
+                || request.getStorageClass().hasDisks()
+                || request.getStorageClass().hasErasure()) {
             requireDiskClasses();
         }
         return propose(ContentsCommand.newBuilder().setSetFileClasses(request));

@@ -6,12 +6,12 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.NodeMonitor;
+import io.dbfs.cluster.task.ChunkLocations;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkInfo;
-import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiscardRetainedReply;
@@ -97,7 +97,8 @@ final class RetainedService extends RetainedGrpc.RetainedImplBase {
         }
         ChunkSlice slice = extent.getChunk();
         List<Integer> replicas = view.chunk(new ChunkId(slice.getChunkId()))
-                .map(ChunkRecord::getReplicasList)
+                .map(record -> ChunkLocations.of(nodes, new ChunkId(slice.getChunkId()), record)
+                        .getReplicasList())
                 .orElse(List.of());
         ChunkInfo chunk = ChunkInfo.newBuilder()
                 .setId(slice.getChunkId())

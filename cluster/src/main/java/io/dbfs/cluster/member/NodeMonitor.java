@@ -93,6 +93,16 @@ public final class NodeMonitor {
         return nodes.values().stream().map(node -> node.record).toList();
     }
 
+    /** Returns the disks that count for the choice of a layout. A dead one counts until the restart timeout, so a reboot converts nothing. */
+    public synchronized List<FailureDomain> expectedDisks() {
+        return nodes.values().stream()
+                .filter(node -> !node.disk().getMetadataOnly() && node.record.getState() != NodeState.LEAVING)
+                .filter(node ->
+                        node.record.getState() == NodeState.ACTIVE || silence(node) != RepairBrake.Absence.OVERDUE)
+                .map(node -> node.domain)
+                .toList();
+    }
+
     public synchronized Health health(int nodeId) {
         return health(nodes.get(nodeId));
     }

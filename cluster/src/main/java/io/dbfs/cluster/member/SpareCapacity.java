@@ -44,7 +44,14 @@ final class SpareCapacity {
 
     private static boolean isAssigned(RunningTask task) {
         return switch (task.getKind()) {
-            case TASK_REPAIR, TASK_REPLICATE, TASK_SPREAD, TASK_REBALANCE, TASK_MIGRATE, TASK_COMPACTION -> true;
+            case TASK_REPAIR,
+                    TASK_REPLICATE,
+                    TASK_SPREAD,
+                    TASK_REBALANCE,
+                    TASK_MIGRATE,
+                    TASK_ENCODE,
+                    TASK_DECODE,
+                    TASK_COMPACTION -> true;
             case TASK_MIRROR, TASK_RECLASSIFY, TASK_SCRUB, TASK_UNKNOWN, UNRECOGNIZED -> false;
         };
     }

@@ -249,8 +249,11 @@ final class FileCopier {
             MirrorContents.Builder contents = MirrorContents.newBuilder().setSource(source.attributes());
             StorageClass storage = source.attributes().getStorageClass();
             packer.placeBy(storage.getDisks());
-            if (storage.hasDisks() && to.featureLevel() < FeatureLevel.RELEASE_0_4) {
-                contents.getSourceBuilder().getStorageClassBuilder().clearDisks();
+            if ((storage.hasDisks() || storage.hasErasure()) && to.featureLevel() < FeatureLevel.RELEASE_0_4) {
+                contents.getSourceBuilder()
+                        .getStorageClassBuilder()
+                        .clearDisks()
+                        .clearErasure();
             }
             try (ChunkReads reads = new ChunkReads(source, isKept)) {
                 addExtents(source, isKept, reads, contents);

@@ -27,6 +27,7 @@ final class ClusterContact {
     private final AtomicInteger lookups = new AtomicInteger();
     private final AtomicLong beatsOutside = new AtomicLong();
     private volatile String clusterUuid;
+    private volatile boolean mayHaveShards = true;
     private volatile List<String> voters;
     private volatile List<String> stored = List.of();
 
@@ -50,6 +51,7 @@ final class ClusterContact {
 
     /** Only the heartbeats of the data directory's node access that directory. */
     void onHeartbeat(DiskFacts disk, HeartbeatReply reply) {
+        mayHaveShards = reply.getErasureUsed();
         List<String> named = List.copyOf(reply.getVotersList());
         if (!named.isEmpty()) {
             voters = named;
@@ -91,5 +93,10 @@ final class ClusterContact {
         return known.isEmpty()
                 ? Optional.empty()
                 : Optional.of(known.get(Math.floorMod(lookups.getAndIncrement(), known.size())));
+    }
+
+    /** Returns true until the leader has said that erasure coding was never used. */
+    boolean mayHaveShards() {
+        return mayHaveShards;
     }
 }

@@ -10,13 +10,15 @@ import io.dbfs.proto.TaskKind;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
-/** Copies chunks to this node, as the leader has assigned them. Thread-safe. */
+/** Copies chunks to this node and writes shards, as the leader has assigned them. Thread-safe. */
 final class CopyTasks {
     /** Maximum number of concurrent copies. The leader uses half of them for moves at most, so that repairs find a thread. */
     static final int PARALLEL_MAX = 4;
 
     private final ChunkCopier copier;
+    private final Consumer<CopyTask> shardWriter;
     private final BackgroundParts background;
     private final HeartbeatReport report;
     private final Executor threads;
@@ -29,11 +31,13 @@ final class CopyTasks {
      */
     CopyTasks(
             ChunkCopier copier,
+            Consumer<CopyTask> shardWriter,
             BackgroundParts background,
             HeartbeatReport report,
             Executor threads,
             Runnable whenDone) {
         this.copier = copier;
+        this.shardWriter = shardWriter;
         this.background = background;
         this.report = report;
         this.threads = threads;
@@ -59,17 +63,26 @@ final class CopyTasks {
 
     private void copy(CopyTask task) {
         ChunkId chunk = new ChunkId(task.getChunk().getId());
+        TaskKind usual = task.getBackground() ? TaskKind.TASK_REBALANCE : TaskKind.TASK_REPAIR;
         RunningTask.Builder running = RunningTask.newBuilder()
-                .setKind(task.getBackground() ? TaskKind.TASK_REBALANCE : TaskKind.TASK_REPAIR)
+                .setKind(task.getKind() == TaskKind.TASK_UNKNOWN ? usual : task.getKind())
                 .setChunk(chunk.value())
                 .setTotalBytes(task.getChunk().getLength());
         try {
-            background.running().run(running, progress -> copy(chunk, task));
-            report.copied(chunk);
+            background.running().run(running, progress -> {
+                copy(chunk, task);
+                progress.advance(task.getChunk().getLength());
+            });
+            if (!task.hasWrite()) {
+                report.copied(chunk);
+            }
         } catch (FsException failure) {
             NodeTasks.logFailure(
                     task.getFailures(),
-                    "chunk " + chunk + " could not be copied to this node; the copy is retried",
+                    "chunk " + chunk
+                            + (task.hasWrite()
+                                    ? " could not be written as shards; the task is retried"
+                                    : " could not be copied to this node; the copy is retried"),
                     failure);
             report.notCopied(chunk);
         }
@@ -82,6 +95,10 @@ final class CopyTasks {
         } else {
             // Repair does not wait for other background work.
             background.bandwidth().charge(length);
+        }
+        if (task.hasWrite()) {
+            shardWriter.accept(task);
+            return;
         }
         List<ChunkCopier.Source> sources = task.getSourcesList().stream()
                 .map(source -> new ChunkCopier.Source(new NodeId(source.getNodeId()), source.getAddress()))

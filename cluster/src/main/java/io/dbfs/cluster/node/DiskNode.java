@@ -70,6 +70,7 @@ final class DiskNode implements AutoCloseable {
                 parts,
                 new CopyTasks(
                         new ChunkCopier(parts.store(), shared.wire(), COPY_TIMEOUT),
+                        shared.stripes()::write,
                         parts.background(),
                         report,
                         threads.copies,

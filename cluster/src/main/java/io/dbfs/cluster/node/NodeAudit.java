@@ -1,18 +1,22 @@
 package io.dbfs.cluster.node;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import com.google.common.primitives.UnsignedLongs;
 import io.dbfs.cluster.chunk.BadCopies;
 import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.ReplicaMatch;
 import io.dbfs.cluster.chunk.store.ChunkStore;
+import io.dbfs.cluster.erasure.ShardLabels;
 import io.dbfs.common.ChunkId;
+import io.dbfs.proto.AddShardsRequest;
 import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.CopyState;
 import io.dbfs.proto.MembersGrpc;
+import io.dbfs.proto.StripesGrpc;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -24,6 +28,7 @@ final class NodeAudit implements BadCopies {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
     private static final int PAGE = 10_000;
     private static final int MISSING_MAX = 1000;
+    private static final int LABELS_MAX = 100;
 
     private final ChunkStore store;
     private final BackgroundParts background;
@@ -76,6 +81,7 @@ final class NodeAudit implements BadCopies {
             CopyState unused = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
         }
         reply.getIdentifyList().forEach(this::identify);
+        Lists.partition(reply.getUnknownShardsList(), LABELS_MAX).forEach(this::reportLabels);
         results.setDeferred(results.getDeferred() || reply.getDeferred()).setLast(last);
         if (reply.getConfirm() && (last || results.getMissingCount() > 0)) {
             confirm();
@@ -92,6 +98,13 @@ final class NodeAudit implements BadCopies {
         } else {
             LOG.warn("chunk {} on this node does not match its record, and is not used as a replica", chunk);
         }
+    }
+
+    private void reportLabels(List<Long> shards) {
+        AddShardsRequest.Builder found = AddShardsRequest.newBuilder().setFound(true);
+        shards.forEach(shard ->
+                ShardLabels.read(store, results.getNodeId(), new ChunkId(shard)).ifPresent(found::addLabels));
+        leader.callOnce(StripesGrpc.getAddShardsMethod(), found.build());
     }
 
     private void confirm() {

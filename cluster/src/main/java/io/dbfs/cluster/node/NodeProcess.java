@@ -9,6 +9,8 @@ import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.ScrubService;
 import io.dbfs.cluster.chunk.ServedDisks;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.erasure.StripeAccess;
+import io.dbfs.cluster.erasure.WireShardIo;
 import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.PackPorts;
 import io.dbfs.cluster.member.ApiLocator;
@@ -112,6 +114,8 @@ final class NodeProcess implements AutoCloseable {
         locators.add(supernodes.locatorOf(parts.self().cluster()));
         locators.add(contact::nextVoter);
         GroupCalls calls = ApiLocator.calls(channels, locators);
+        StripeAccess stripes = stripes(calls);
+        served.serve(stripes);
         SharedParts shared = new SharedParts(
                 parts.self(),
                 address,
@@ -121,6 +125,7 @@ final class NodeProcess implements AutoCloseable {
                 contact,
                 served,
                 scrubs,
+                stripes,
                 threads.parts);
         mirror = group.map(present -> mirror(present, calls));
         first = parts.first().map(disk -> firstNode(shared, disk, group, supernodes));
@@ -129,6 +134,14 @@ final class NodeProcess implements AutoCloseable {
         group.ifPresent(this::beginMetadata);
         NodeThreads.everySecond(threads.disks, "configuration of the disks", () -> further.follow(shared));
         NodeThreads.everySecond(threads.disks, REPORT, this::reportDisks);
+    }
+
+    private StripeAccess stripes(GroupCalls calls) {
+        return new StripeAccess(
+                new WireShardIo(channels.wire(), bad -> calls.callOnce(ContentsGrpc.getReportBadReplicaMethod(), bad)),
+                calls,
+                contact::mayHaveShards,
+                threads.packReads);
     }
 
     private boolean isReplicaUsable() {

@@ -24,6 +24,7 @@ import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.DiskFault;
 import io.dbfs.proto.EnabledNode;
+import io.dbfs.proto.EncodedChunks;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeReport;
@@ -153,7 +154,40 @@ final class Reporter {
                 "dbfs_cluster_misplaced_chunks",
                 "Chunks whose replicas are on too few hosts or in too few zones.",
                 ClusterFigures::getChunksMisplaced);
+        describeErasure(metrics);
         describeMirror(metrics);
+    }
+
+    private void describeErasure(Metrics metrics) {
+        ofCluster(
+                metrics,
+                "dbfs_cluster_encoded_chunks",
+                "Chunks that are erasure-coded.",
+                encoded(EncodedChunks::getChunks));
+        ofCluster(
+                metrics,
+                "dbfs_cluster_encoded_bytes",
+                "Total length of the erasure-coded chunks.",
+                encoded(EncodedChunks::getBytes));
+        ofCluster(
+                metrics,
+                "dbfs_cluster_encoded_stored_bytes",
+                "Space that the erasure-coded chunks take on all nodes.",
+                encoded(EncodedChunks::getStoredBytes));
+        ofCluster(
+                metrics,
+                "dbfs_cluster_encoded_endangered_chunks",
+                "Erasure-coded chunks that would not survive one more disk failure.",
+                encoded(group -> group.getState().getFatalDisks() <= 1 ? group.getChunks() : 0));
+        ofCluster(
+                metrics,
+                "dbfs_cluster_erasure_blocked_chunks",
+                "Chunks that cannot get the layout of their erasure policy.",
+                ClusterFigures::getChunksErasureBlocked);
+    }
+
+    private static ToLongFunction<ClusterFigures> encoded(ToLongFunction<EncodedChunks> figure) {
+        return figures -> figures.getEncodedList().stream().mapToLong(figure).sum();
     }
 
     private void describeMirror(Metrics metrics) {
@@ -352,6 +386,10 @@ final class Reporter {
                         .setCountingLost(lost.incomplete())
                         .setChunksMisplaced(record.getChunksMisplaced())
                         .setDisks(record.getDisks())
+                        .setErasure(record.getErasure())
+                        .addAllEncoded(record.getEncodedList())
+                        .setChunksErasureBlocked(
+                                roles.leader().orElseThrow().erasure().blocked())
                         .setChunksOverflowed(roles.leader().orElseThrow().overflowedChunks())
                         .setFewestReplicas(ReplicaCounts.fewest(record))
                         .setMostReplicas(ReplicaCounts.most(record))

@@ -2,6 +2,7 @@ package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.chunk.ScrubService;
 import io.dbfs.cluster.chunk.ServedDisks;
+import io.dbfs.cluster.erasure.StripeAccess;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -23,4 +24,5 @@ record SharedParts(
         ClusterContact contact,
         ServedDisks served,
         ScrubService scrubs,
+        StripeAccess stripes,
         ExecutorService compactionParts) {}

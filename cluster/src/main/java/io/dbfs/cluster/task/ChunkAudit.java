@@ -2,6 +2,7 @@ package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.ShardIds;
 import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
@@ -17,15 +18,23 @@ import java.util.Set;
  * @param unrecorded chunks on the node without a record of a replica there, as their records describe them
  * @param garbage chunks on the node that have no record and can never be committed
  * @param missing chunks recorded on the node that it did not list
+ * @param unknownShards shards on the node that no record names
  */
-public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Long> missing) {
+public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Long> missing, List<Long> unknownShards) {
     public static ChunkAudit of(ContentsView view, CheckChunksRequest request) {
         int node = request.getNodeId();
         long voidBelow = view.cluster().getVoidBelow();
         List<ChunkInfo> unrecorded = new ArrayList<>();
         List<Long> garbage = new ArrayList<>();
+        List<Long> unknownShards = new ArrayList<>();
         for (long id : request.getChunkIdsList()) {
             ChunkId chunk = new ChunkId(id);
+            if (ShardIds.isShard(id)) {
+                if (view.owner(chunk).equals(chunk) && !view.drops(node, chunk)) {
+                    unknownShards.add(id);
+                }
+                continue;
+            }
             Optional<ChunkRecord> record = view.chunk(chunk);
             // A chunk without a record may still be committed, unless it is below the low watermark or abandoned.
             boolean wanted = record.map(known -> known.getReplicasList().contains(node))
@@ -40,7 +49,7 @@ public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Lo
                         () -> garbage.add(id));
             }
         }
-        return new ChunkAudit(unrecorded, garbage, missing(view, request));
+        return new ChunkAudit(unrecorded, garbage, missing(view, request), unknownShards);
     }
 
     private static List<Long> missing(ContentsView view, CheckChunksRequest request) {

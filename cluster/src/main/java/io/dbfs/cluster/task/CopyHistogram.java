@@ -5,12 +5,13 @@ import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.EncodedChunks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Counts a cluster's chunks by their number of copies. */
+/** Counts a cluster's chunks by their number of copies. An encoded chunk counts like a replicated one that survives as many disks. */
 public final class CopyHistogram {
     /** Bounds the work for each report of the leader. */
     private static final int SCAN_MAX = 10_000;
@@ -34,7 +35,9 @@ public final class CopyHistogram {
 
     private static List<Long> onActiveNodes(ContentsView view) {
         ContentsRecord cluster = view.cluster();
-        if (ReplicaCounts.fewest(cluster) != ReplicaCounts.most(cluster) || cluster.getChunksGrowing() > 0) {
+        if (ReplicaCounts.fewest(cluster) != ReplicaCounts.most(cluster)
+                || cluster.getChunksGrowing() > 0
+                || cluster.getEncodedCount() > 0) {
             return ofMixed(view, cluster);
         }
         List<Long> counts = new ArrayList<>(List.of(cluster.getChunksLost()));
@@ -57,10 +60,21 @@ public final class CopyHistogram {
         if (cluster.getChunksBelowCopies() + cluster.getChunksGrowing() > SCAN_MAX) {
             return List.of();
         }
-        long[] counts = new long[ReplicaCounts.most(cluster) + 1];
+        long[] counts = new long
+                [cluster.getEncodedList().stream()
+                                .mapToInt(group -> group.getState().getFatalDisks())
+                                .reduce(ReplicaCounts.most(cluster), Math::max)
+                        + 1];
         ReplicaCounts.chunksByTarget(cluster).forEach((target, chunks) -> counts[target] = chunks);
+        for (EncodedChunks group : cluster.getEncodedList()) {
+            counts[group.getState().getTargetReplicas()] -= group.getChunks();
+            counts[group.getState().getFatalDisks()] += group.getChunks();
+        }
         Predicate<ChunkId> move = chunk -> {
             ChunkRecord record = view.chunk(chunk).orElseThrow();
+            if (record.getStripesCount() > 0) {
+                return true;
+            }
             counts[ReplicaCounts.target(cluster, record)]--;
             counts[record.getGrowing() ? ReplicaCounts.owed(cluster, record) : record.getWaitsAt() - 1]++;
             return true;

@@ -40,17 +40,17 @@ import java.util.stream.Stream;
  */
 public final class CopyPlanner {
     /** A copy that is not reported within this time is assigned to another node. */
-    private static final long TASK_NANOS = Duration.ofSeconds(60).toNanos();
+    static final long TASK_NANOS = Duration.ofSeconds(60).toNanos();
 
     /** The number of a node's workers that are reserved for repairs. */
-    private static final int WORKERS_RESERVED = 2;
+    static final int WORKERS_RESERVED = 2;
 
     private final NodeMonitor nodes;
     private final LongSupplier nanoClock;
     private final WorkBackoff backoff;
     private final RepairScan waiting = new RepairScan();
     private final RebalancePlanner rebalance;
-    private final MigrationScan migrations = new MigrationScan();
+    private final ChunkScan migrations = ChunkScan.ofAll();
 
     /** The disk class of a chunk, as of the last scan. */
     private volatile Function<ChunkRecord, DiskClass> wantedClass = chunk -> WantedClass.ANY;
@@ -219,15 +219,15 @@ public final class CopyPlanner {
         ContentsRecord cluster = view.cluster();
         CopyTargets targets = new CopyTargets(candidates);
         wantedClass = chunk -> WantedClass.of(cluster, chunk, now);
-        migrations.tick(view, record -> {
+        migrations.tick(view, (chunk, record) -> {
             if (!isSettled(record) || onWrongClass(record).findAny().isEmpty()) {
-                return MigrationScan.Need.NOTHING;
+                return ChunkScan.Need.NOTHING;
             }
             if (takers(targets, record)
                     .anyMatch(to -> migrationSource(record, to).isPresent())) {
-                return MigrationScan.Need.MOVE;
+                return ChunkScan.Need.MOVE;
             }
-            return WantedClass.hasPolicy(cluster, record) ? MigrationScan.Need.SPACE : MigrationScan.Need.NOTHING;
+            return WantedClass.hasPolicy(cluster, record) ? ChunkScan.Need.SPACE : ChunkScan.Need.NOTHING;
         });
     }
 
@@ -278,7 +278,7 @@ public final class CopyPlanner {
                 node, wantedClass.apply(record), record.getReplicasList(), domains(record), length(record));
     }
 
-    MigrationScan.Backlog migrations() {
+    ChunkScan.Backlog migrations() {
         return migrations.backlog();
     }
 
@@ -305,7 +305,10 @@ public final class CopyPlanner {
     }
 
     private static boolean isSettled(ChunkRecord record) {
-        return record.getWaitsAt() == 0 && !record.getMisplaced() && !record.getGrowing();
+        return record.getStripesCount() == 0
+                && record.getWaitsAt() == 0
+                && !record.getMisplaced()
+                && !record.getGrowing();
     }
 
     /** Whether a chunk has all of its replicas, and is in as many zones and on as many hosts after the move as before. */
@@ -400,7 +403,7 @@ public final class CopyPlanner {
     }
 
     /** Whether nodes are being filled from fuller ones. */
-    synchronized boolean rebalances() {
+    public synchronized boolean rebalances() {
         return rebalance.isActive();
     }
 
@@ -415,7 +418,8 @@ public final class CopyPlanner {
 
     private Optional<CopyTask> task(ContentsView view, int node, ChunkId chunk, Predicate<ChunkRecord> suits) {
         return view.chunk(chunk)
-                .filter(record -> lacksWholeCopy(record, node) && !view.drops(node, chunk))
+                .filter(record ->
+                        record.getStripesCount() == 0 && lacksWholeCopy(record, node) && !view.drops(node, chunk))
                 .filter(this::hasSource)
                 .filter(suits)
                 .map(record -> {

@@ -1,14 +1,18 @@
 package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
+import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.LossPosition;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Assesses the effect of losing several nodes at once by scanning their chunks, page by page. */
 public final class LossAssessment {
@@ -57,10 +61,11 @@ public final class LossAssessment {
 
     private void visit(int node, long after) {
         view.chunksOn(node, after, chunk -> {
-            view.chunk(chunk).ifPresent(record -> {
-                seenBytes += Integer.toUnsignedLong(record.getLength());
-                if (isFirst(record, node)) {
-                    assess(chunk, record);
+            ChunkId owner = view.owner(chunk);
+            view.chunk(owner).ifPresent(record -> {
+                seenBytes += Redundancy.storedBytes(record, other -> other == node);
+                if (isFirst(owner, record, new NodeChunk(node, chunk))) {
+                    assess(owner, record);
                 }
             });
             boolean full = ++visits >= VISITS_MAX || reply.getLostCount() >= ContentsLimits.REPLY_ENTRIES_MAX;
@@ -72,28 +77,31 @@ public final class LossAssessment {
     }
 
     /** Whether the chunk is visited for the first time: it may be on several of the nodes. */
-    private boolean isFirst(ChunkRecord record, int node) {
-        return lost.stream()
-                        .filter(record.getReplicasList()::contains)
-                        .findFirst()
-                        .orElse(node)
-                == node;
+    private boolean isFirst(ChunkId chunk, ChunkRecord record, NodeChunk file) {
+        return Stream.concat(
+                        record.getReplicasList().stream().map(node -> new NodeChunk(node, chunk)),
+                        Redundancy.allShards(record)
+                                .map(shard -> new NodeChunk(shard.getNodeId(), new ChunkId(shard.getId()))))
+                .filter(held -> lost.contains(held.node()))
+                .min(Comparator.comparingInt(NodeChunk::node))
+                .orElse(file)
+                .equals(file);
     }
 
     private void assess(ChunkId chunk, ChunkRecord record) {
-        List<Integer> readable = record.getReplicasList().stream()
-                .filter(node -> WholeReplicas.isWholeOn(record, node) && alive.test(node))
-                .toList();
-        long left = readable.stream().filter(node -> !lost.contains(node)).count();
-        if (readable.size() == left) {
-            // The replicas on these nodes are already unreadable.
+        int left = Redundancy.fatalDisks(record, alive.and(node -> !lost.contains(node)));
+        if (Redundancy.fatalDisks(record, alive) == left) {
+            // The chunk does not depend on these nodes, or is already unreadable.
             return;
         }
         if (left == 0) {
-            reply.addLost(LostChunks.describe(view, chunk, record));
+            reply.addLost(LostChunks.describe(view, chunk, record, alive));
             return;
         }
         lastCopies += left == 1 ? 1 : 0;
-        bytesToCopy += (readable.size() - left) * record.getLength();
+        bytesToCopy += Redundancy.storedBytes(
+                record,
+                alive.and(
+                        node -> lost.contains(node) && !record.getDamagedList().contains(node)));
     }
 }

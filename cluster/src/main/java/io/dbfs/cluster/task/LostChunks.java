@@ -3,6 +3,7 @@ package io.dbfs.cluster.task;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkInfo;
@@ -137,16 +138,15 @@ public final class LostChunks {
                 reply.setEnd(false);
                 return false;
             }
-            ifLost(view, chunk, readable).ifPresent(record -> reply.addChunks(describe(view, chunk, record)));
+            ifLost(view, chunk, readable)
+                    .ifPresent(record -> reply.addChunks(describe(view, chunk, record, readable::contains)));
             return true;
         });
         return reply.build();
     }
 
     private static Optional<ChunkRecord> ifLost(ContentsView view, ChunkId chunk, Set<Integer> readable) {
-        return view.chunk(chunk)
-                .filter(record -> record.getReplicasList().stream()
-                        .noneMatch(node -> readable.contains(node) && WholeReplicas.isWholeOn(record, node)));
+        return view.chunk(chunk).filter(record -> Redundancy.fatalDisks(record, readable::contains) == 0);
     }
 
     /** Returns the nodes that can serve reads. Active nodes are included because their chunks stay in the index for a while after a drain is cancelled. */
@@ -161,13 +161,22 @@ public final class LostChunks {
     }
 
     /** A chunk with the files that refer to it. */
-    static LostChunk describe(ContentsView view, ChunkId chunk, ChunkRecord record) {
+    static LostChunk describe(ContentsView view, ChunkId chunk, ChunkRecord record, IntPredicate isReadable) {
         LostChunk.Builder lost = LostChunk.newBuilder()
                 .setChunk(ChunkInfo.newBuilder()
                         .setId(chunk.value())
                         .setLength(record.getLength())
                         .addAllReplicas(record.getReplicasList()))
                 .addAllDamaged(record.getDamagedList());
+        Redundancy.allShards(record)
+                .filter(shard -> shard.getDamaged() || !isReadable.test(shard.getNodeId()))
+                .forEach(shard -> {
+                    lost.getChunkBuilder().addReplicas(shard.getNodeId());
+                    if (shard.getDamaged()) {
+                        lost.addDamaged(shard.getNodeId());
+                    }
+                });
+
         if (record.getLiveBytes() > 0) {
             lost.addInodes(record.getInode());
         }

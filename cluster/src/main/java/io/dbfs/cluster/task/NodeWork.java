@@ -1,9 +1,11 @@
 package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.ShardIds;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
@@ -72,8 +74,13 @@ public final class NodeWork {
      * recently.
      */
     public void suspect(ContentsView view, int node, ChunkId chunk) {
-        boolean counts = view.chunk(chunk)
-                .filter(record -> WholeReplicas.isWholeOn(record, node))
+        boolean counts = view.chunk(view.owner(chunk))
+                .filter(record -> ShardIds.isShard(chunk.value())
+                        ? Redundancy.allShards(record)
+                                .anyMatch(shard -> shard.getId() == chunk.value()
+                                        && shard.getNodeId() == node
+                                        && !shard.getDamaged())
+                        : WholeReplicas.isWholeOn(record, node))
                 .isPresent();
         WorkBackoff.Work work = WorkBackoff.Work.verify(chunk, node);
         if (counts && backoff.isDue(work)) {

@@ -2,10 +2,11 @@ package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.EncodedHealth;
 import io.dbfs.cluster.contents.state.Reclassification;
-import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
@@ -28,17 +29,17 @@ import java.util.function.Predicate;
  */
 final class TaskList {
     /** Files named for each kind. */
-    private static final int FILES_MAX = 10;
+    static final int FILES_MAX = 10;
     /** Files to compact that are counted. */
     private static final int COMPACTIONS_MAX = 1000;
 
     private final ContentsView view;
     private final NodeMonitor nodes;
     private final LostChunks lost;
-    private final MigrationScan.Backlog migrations;
+    private final ChunkScan.Backlog migrations;
     private final ListTasksReply.Builder reply = ListTasksReply.newBuilder();
 
-    TaskList(ContentsView view, NodeMonitor nodes, LostChunks lost, MigrationScan.Backlog migrations) {
+    TaskList(ContentsView view, NodeMonitor nodes, LostChunks lost, ChunkScan.Backlog migrations) {
         this.migrations = migrations;
         this.view = view;
         this.nodes = nodes;
@@ -108,7 +109,7 @@ final class TaskList {
     }
 
     private void underReplicated(Set<Long> files) {
-        int most = ReplicaCounts.most(view.cluster());
+        int most = EncodedHealth.rank(ErasureShape.PARITY_MAX) + 1;
         Predicate<ChunkId> isLost = lost.filter(view);
         for (int copies = 0; copies < most && files.size() < FILES_MAX; copies++) {
             int[] left = {RepairScan.SCAN_MAX};

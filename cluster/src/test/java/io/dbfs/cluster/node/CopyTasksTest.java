@@ -31,6 +31,9 @@ class CopyTasksTest {
     private final HeartbeatReport report = new HeartbeatReport();
     private final CopyTasks tasks = new CopyTasks(
             new ChunkCopier(store, channels.wire(), Duration.ofSeconds(10)),
+            task -> {
+                throw new AssertionError("no shards are expected: " + task);
+            },
             new BackgroundParts(bandwidth, new RunningTasks(() -> 0), ScrubProgress.inMemory(), Duration.ofDays(1)),
             report,
             threads.copies,

@@ -142,6 +142,11 @@ public enum HealthCode {
             Duration.ofMinutes(1),
             "chunks are stored on another disk class than their policy names",
             "see the space by class in dbfs status; add disks of the full class, on as many hosts as there are replicas, or change the policy; the chunks then move automatically"),
+    ERASURE_BLOCKED(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(1),
+            "chunks cannot be encoded, repaired or decoded as their erasure policy requires",
+            "add or replace disks or hosts, free some space, or set a shape that fits; if there is room, run dbfs doctor on the storage hosts and see their logs"),
     DISK_FAILED(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,

@@ -3,6 +3,7 @@ package io.dbfs.common;
 import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.StorageClass;
 
 /** Validates, changes and describes storage classes. */
@@ -10,7 +11,7 @@ public final class StorageClasses {
     private StorageClasses() {}
 
     public static boolean isDefault(StorageClass storage) {
-        return storage.getReplicas() == 0 && !storage.hasDisks();
+        return storage.getReplicas() == 0 && !storage.hasDisks() && !storage.hasErasure();
     }
 
     /** Returns a class in the form in which it is stored, so that equal policies have equal messages. Fails with EINVAL. */
@@ -31,15 +32,36 @@ public final class StorageClasses {
         return (known.equals(DiskPolicy.getDefaultInstance()) ? storage : storage.setDisks(known)).build();
     }
 
+    /** Returns a class with another erasure policy, in the form in which it is stored. Fails with EINVAL. */
+    public static StorageClass withErasure(StorageClass storage, ErasurePolicy erasure) {
+        if (erasure.getAfterSeconds() < 0) {
+            throw new FsException(Errno.EINVAL, "erasure: the age is too high (expected: less than 68 years)");
+        }
+        StorageClass.Builder changed = storage.toBuilder().clearErasure();
+        if (erasure.getOff()) {
+            changed.getErasureBuilder().setOff(true);
+        } else {
+            ErasureShape.of(erasure).ifPresent(shape -> changed.setErasure(shape.after(erasure.getAfterSeconds())));
+        }
+        return changed.build();
+    }
+
     /** Returns a class with some parts replaced by those of another. Fails with EINVAL. */
     public static StorageClass change(StorageClass before, StorageClass given, ClassParts parts) {
-        return switch (parts) {
+        StorageClass changed = switch (parts) {
+            case PART_ERASURE -> of(before.getReplicas(), before.getDisks());
             case PART_REPLICAS -> of(given.getReplicas(), before.getDisks());
             case PART_DISKS -> of(before.getReplicas(), given.getDisks());
             case PARTS_ALL -> of(given.getReplicas(), given.getDisks());
             case UNRECOGNIZED ->
                 throw new FsException(Errno.EINVAL, "parts: unknown (expected: a value of ClassParts)");
         };
+        return withErasure(changed, (given.hasErasure() ? given : before).getErasure());
+    }
+
+    /** Returns the erasure policy that applies. The cluster's default does not override a number of replicas. */
+    public static ErasurePolicy erasure(StorageClass storage, ErasurePolicy usual) {
+        return storage.hasErasure() || storage.getReplicas() != 0 ? storage.getErasure() : usual;
     }
 
     /** Whether a policy moves data when it reaches an age. */
@@ -47,8 +69,9 @@ public final class StorageClasses {
         return disks.getLaterClass() != DiskClass.DISK_CLASS_UNSPECIFIED;
     }
 
-    /** Returns the error for a disk policy below feature level 3. */
+    /** Returns the error for a disk or erasure policy below feature level 3. */
     public static FsException unsupported() {
-        return new FsException(Errno.EOPNOTSUPP, "disk classes require a finalized upgrade: dbfs upgrade finalize");
+        return new FsException(
+                Errno.EOPNOTSUPP, "erasure coding and disk classes require a finalized upgrade: dbfs upgrade finalize");
     }
 }

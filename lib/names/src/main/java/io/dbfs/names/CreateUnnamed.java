@@ -11,6 +11,7 @@ import io.dbfs.proto.CreateUnnamedOperation;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.proto.StorageClass;
 
 /** open(O_TMPFILE). */
 record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) implements Operation {
@@ -35,10 +36,13 @@ record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) implements O
             ReplicaLimits.requireValid(request.getReplicas());
             inode.getStorageClassBuilder().setReplicas(request.getReplicas());
         }
-        if (request.hasDisks()
-                && !inode.getStorageClass().hasDisks()
+        if ((request.hasDisks() || request.hasErasure())
                 && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4) {
-            inode.setStorageClass(StorageClasses.of(inode.getStorageClass().getReplicas(), request.getDisks()));
+            StorageClass inherited = inode.getStorageClass();
+            inode.setStorageClass(StorageClasses.withErasure(
+                    StorageClasses.of(
+                            inherited.getReplicas(), inherited.hasDisks() ? inherited.getDisks() : request.getDisks()),
+                    inherited.hasErasure() ? inherited.getErasure() : request.getErasure()));
         }
         AccessLists.inherit(transaction, parent, inode, request.getUmask());
         Orphans.begin(

@@ -5,6 +5,7 @@ import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.libfuse.LibFuse3;
+import io.dbfs.natives.GaloisMatrix;
 import io.dbfs.natives.KernelClock;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.support.host.HostName;
@@ -42,7 +43,22 @@ final class HostCheck {
 
     List<Diagnosis> run(List<ConfiguredServer> servers) {
         return List.of(
-                version(), clock(), name(servers), memory(), descriptors(), fuseDevice(), fuseKernel(), fuseMounter());
+                version(),
+                clock(),
+                name(servers),
+                memory(),
+                descriptors(),
+                fuseDevice(),
+                fuseKernel(),
+                fuseMounter(),
+                coder());
+    }
+
+    private static Diagnosis coder() {
+        return GaloisMatrix.isAvailable()
+                ? Diagnosis.ok("ISA-L", "installed")
+                : Diagnosis.ok(
+                        "ISA-L", "missing; for erasure coding, storage hosts need the package libisal2 or isa-l");
     }
 
     private static Diagnosis version() {

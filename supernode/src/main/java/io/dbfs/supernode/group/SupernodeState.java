@@ -351,7 +351,8 @@ public final class SupernodeState {
             }
             if (level < FeatureLevel.RELEASE_0_4
                     && (request.getParts() != ClassParts.PART_REPLICAS
-                            || request.getStorageClass().hasDisks())) {
+                            || request.getStorageClass().hasDisks()
+                            || request.getStorageClass().hasErasure())) {
                 throw StorageClasses.unsupported();
             }
             return afterRecalls(() -> propose(

@@ -4,6 +4,7 @@ import io.dbfs.common.HealthCode;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.EncodedChunks;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.ReplicaState;
@@ -46,14 +47,26 @@ final class ClusterRules {
             found.accept(new Finding(
                     HealthCode.CHUNKS_UNDER_REPLICATED,
                     subject,
-                    figures.getChunksBelowCopies() + " of " + figures.getChunks() + " chunks"));
+                    figures.getChunksBelowCopies() + " of " + figures.getChunks() + " chunks" + endangered(figures)));
         }
         if (figures.getChunksOverflowed() > 0) {
             found.accept(new Finding(HealthCode.DISK_CLASS_FULL, subject, figures.getChunksOverflowed() + " chunks"));
         }
+        if (figures.getChunksErasureBlocked() > 0) {
+            found.accept(
+                    new Finding(HealthCode.ERASURE_BLOCKED, subject, figures.getChunksErasureBlocked() + " chunks"));
+        }
         if (figures.getChunksMisplaced() > 0) {
             found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, figures.getChunksMisplaced() + " chunks"));
         }
+    }
+
+    private static String endangered(ClusterFigures figures) {
+        long chunks = figures.getEncodedList().stream()
+                .filter(group -> group.getState().getFatalDisks() == 1)
+                .mapToLong(EncodedChunks::getChunks)
+                .sum();
+        return chunks == 0 ? "" : "; " + chunks + " encoded chunks survive no further failure";
     }
 
     private static void space(ClusterStatus cluster, String subject, Consumer<Finding> found) {

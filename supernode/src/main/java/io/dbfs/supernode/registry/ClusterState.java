@@ -7,6 +7,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClassSpace;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskClass;
+import io.dbfs.proto.EncodedChunks;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Route;
 import io.dbfs.support.host.FilesystemShares;
@@ -93,10 +94,20 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     ClusterCapacity capacity(FilesystemShares shares) {
         List<NodeState> counted = nodes.stream().filter(NodeState::counts).toList();
         int copies = Math.max(1, replicas());
-        long stored = counted.stream()
-                        .mapToLong(node -> node.report().getChunkBytes())
-                        .sum()
-                / copies;
+        long onDisks = counted.stream()
+                .mapToLong(node -> node.report().getChunkBytes())
+                .sum();
+        List<EncodedChunks> encoded = informed()
+                .map(node -> node.report().getFigures().getEncodedList())
+                .orElse(List.of());
+        long stored = Math.max(
+                                0,
+                                onDisks
+                                        - encoded.stream()
+                                                .mapToLong(EncodedChunks::getStoredBytes)
+                                                .sum())
+                        / copies
+                + encoded.stream().mapToLong(EncodedChunks::getBytes).sum();
         long free = freeBytes(shares, copies);
         return new ClusterCapacity(stored + free, free);
     }

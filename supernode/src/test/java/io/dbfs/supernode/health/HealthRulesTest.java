@@ -210,6 +210,9 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.DISK_CLASS_FULL,
                 system -> system.cluster().getFiguresBuilder().setChunksOverflowed(1));
+        faults.put(
+                HealthCode.ERASURE_BLOCKED,
+                system -> system.cluster().getFiguresBuilder().setChunksErasureBlocked(1));
         faults.put(HealthCode.DISK_FULL, system -> system.node().setUsableFreeBytes(0));
         faults.put(HealthCode.DISK_NEARLY_FULL, system -> system.node().setUsableFreeBytes(19 * GIB));
         faults.put(

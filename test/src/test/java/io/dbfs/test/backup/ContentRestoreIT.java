@@ -44,7 +44,7 @@ final class ContentRestoreIT {
                     "quota set /projects --bytes 1GiB --inodes 500",
                     "quota set --user 1001 --bytes 2GiB",
                     "policy set /projects/deep --replicas 3 --class ssd --move-to hdd --after 7d --recursive",
-                    "policy set /projects --replicas 1 --yes",
+                    "policy set /projects --replicas 1 --erasure off --yes",
                     "export create team --path /projects/deep --ro --from 10.0.0.0/8",
                     "user add app --uid 1001 --gid 1002",
                     "snapshot schedule --daily 9")) {

@@ -49,7 +49,13 @@ final class Checks {
         run.health().awaitNoFindings();
         logs();
 
-        run.journal().print("  checked");
+        run.journal()
+                .print("  checked, with "
+                        + Admin.objects(run.admin().object("status").get("clusters")).stream()
+                                .flatMap(cluster -> Admin.objects(cluster.get("encoded")).stream())
+                                .mapToLong(group -> group.get("chunks").getAsLong())
+                                .sum()
+                        + " encoded chunks");
     }
 
     /** Compares the files and snapshots with the model, which then continues from what was found. */

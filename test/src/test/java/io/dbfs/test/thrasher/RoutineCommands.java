@@ -48,7 +48,7 @@ final class RoutineCommands {
         Site.Server node = dice.oneOf(run.site().runningNodes());
         int replicas = dice.between(
                 run.site().shape().replicasMin(), run.site().shape().replicasMax());
-        switch (dice.between(0, 14)) {
+        switch (dice.between(0, 17)) {
             case 0 -> {
                 long limit = 1 + workspace.current().bytes() * dice.between(80, 200) / 100;
                 lowestQuotas.merge(workspace, limit, Math::min);
@@ -68,6 +68,8 @@ final class RoutineCommands {
             case 8 -> attempt(round, "fsck --repair", () -> run.checks().fsck(" --repair"));
             case 9 -> command(round, "policy set", " " + workspace.path() + dice.oneOf(DISK_POLICIES) + " --recursive");
             case 10 -> command(round, "cluster set", " " + node.group() + dice.oneOf(DISK_POLICIES));
+            case 11, 12 -> setErasure(round, "policy set", " " + workspace.path() + " --recursive", dice);
+            case 13 -> setErasure(round, "cluster set", " " + node.group(), dice);
             default -> {
                 if (run.snapshots().isFull()) {
                     attempt(round, "snapshot delete", () -> run.snapshots().deleteOne(dice));
@@ -76,6 +78,17 @@ final class RoutineCommands {
                 }
             }
         }
+    }
+
+    /** A small cluster may refuse the shape. */
+    private void setErasure(Round round, String name, String subject, Dice dice) {
+        String policy = dice.oneIn(4)
+                ? dice.oneOf(List.of("off", "default"))
+                : dice.oneOf(run.site().shape().erasureShapes()) + " --after " + dice.between(1, 3) + "s";
+        attempt(round, name + " --erasure", () -> {
+            DbfsCommand.Result result = run.admin().attempt(name + subject + " --yes --erasure " + policy);
+            return result.err().contains("cannot place") ? new DbfsCommand.Result(0, "", "") : result;
+        });
     }
 
     private void command(Round round, String name, String arguments) {

@@ -3,6 +3,7 @@ package io.dbfs.test.thrasher;
 import io.dbfs.common.config.BackgroundTimer;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -50,7 +51,7 @@ record Shape(
                     });
         }
         return new Shape(
-                64 * dice.between(1, 4),
+                128 * dice.between(1, 4),
                 dice.oneIn(3) ? 1 : 2,
                 dice.between(2, 3),
                 dice.oneIn(2),
@@ -64,6 +65,11 @@ record Shape(
 
     int disksWithChunks() {
         return Math.max(1, furtherDisks + (separatesMetadata ? 0 : 1));
+    }
+
+    /** Returns the shapes that three hosts can place. */
+    List<String> erasureShapes() {
+        return disksWithChunks() == 1 ? List.of("2+1") : List.of("2+1", "2+2", "4+2");
     }
 
     Map<String, String> environment() {

@@ -101,6 +101,9 @@ final class SystemHealth {
                         "dbfs health has no findings",
                         () -> admin.list("health").stream()
                                 .filter(finding -> !EXPECTED.contains(Admin.text(finding, "code")))
+                                // The other clusters may have too few hosts for the shape of a file.
+                                .filter(finding -> !Admin.text(finding, "code").equals("ERASURE_BLOCKED")
+                                        || Admin.text(finding, "subject").endsWith(Site.MAIN))
                                 // A cluster of two nodes has no spare voter.
                                 .filter(finding -> site.shape().replicasMax() > 2
                                         || Admin.text(finding, "subject").endsWith(Site.MAIN)

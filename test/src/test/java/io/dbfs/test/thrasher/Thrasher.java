@@ -67,6 +67,7 @@ final class Thrasher implements AutoCloseable {
                         workspace.name(),
                         (program, own) -> new Worker(this, new Round(), workspace, program, own).populate()))
                 .toList());
+        admin.run("cluster set " + Site.MAIN + " --yes --after 1s --erasure 2+1");
         checks.storeObject();
         checks.contents();
         while (actions.hasNext()) {

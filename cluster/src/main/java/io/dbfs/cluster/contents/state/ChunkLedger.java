@@ -6,6 +6,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.ShardIds;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KeySet;
 import io.dbfs.proto.ChunkInfo;
@@ -30,6 +31,7 @@ public final class ChunkLedger {
     private final ChunkSharers sharers;
     private final ChunkWaste waste;
     private final ChunkTargets targets;
+    private final StripeRecords stripes;
     /** In id order, so that all replicas write the same mutations. Empty: the chunk has no record. */
     private final TreeMap<ChunkId, Optional<ChunkRecord.Builder>> touched =
             new TreeMap<>((one, other) -> Long.compareUnsigned(one.value(), other.value()));
@@ -41,6 +43,7 @@ public final class ChunkLedger {
         this.sharers = new ChunkSharers(state.changes());
         this.waste = new ChunkWaste(state);
         this.targets = new ChunkTargets(state);
+        this.stripes = new StripeRecords(state);
     }
 
     /** Surplus replicas on these nodes are dropped first. */
@@ -52,6 +55,16 @@ public final class ChunkLedger {
     public Optional<ChunkRecord.Builder> find(ChunkId chunk) {
         return touched.computeIfAbsent(
                 chunk, id -> ContentsTables.CHUNKS.get(state.changes(), id).map(ChunkRecord::toBuilder));
+    }
+
+    /** As {@link #find}, for the chunk of a replica or a shard. */
+    public Optional<ChunkRecord.Builder> findOwner(ChunkId file) {
+        return ShardIds.isShard(file.value())
+                ? ContentsTables.SHARDS
+                        .get(state.changes(), file)
+                        .map(ChunkId::new)
+                        .flatMap(this::find)
+                : find(file);
     }
 
     /**
@@ -117,7 +130,10 @@ public final class ChunkLedger {
     /** Adds to the chunk bytes that a file's extents refer to; negative when extents go. */
     void addLive(ChunkId chunk, InodeId inode, StorageClass storage, long bytes) {
         ChunkRecord.Builder record = require(chunk);
-        ChunkTargets.addBytes(record, storage, bytes);
+        ChunkTargets.addBytes(record, storage, bytes, bytes);
+        if (storage.getErasure().getDataShards() > 0) {
+            state.cluster().setErasureUsed(true);
+        }
         record.setLiveBytes(record.getLiveBytes() + bytes).clearShrunkNanos();
         if (inode.value() != record.getInode()) {
             sharers.add(chunk, inode, bytes);
@@ -132,7 +148,7 @@ public final class ChunkLedger {
     /** Adds to the chunk bytes that the extents saved for snapshots refer to; negative when these are dropped. */
     void addPast(ChunkId chunk, StorageClass storage, long bytes) {
         ChunkRecord.Builder record = require(chunk);
-        ChunkTargets.addBytes(record, storage, bytes);
+        ChunkTargets.addBytes(record, storage, bytes, 0);
         record.setPastBytes(record.getPastBytes() + bytes);
         if (record.getPastBytes() < 0) {
             throw new IllegalStateException("chunk " + chunk + ": past bytes " + record.getPastBytes());
@@ -161,6 +177,10 @@ public final class ChunkLedger {
 
     /** Removes a missing replica. The last one stays recorded as damaged, because its node may find it again. */
     public void removeReplica(ChunkId chunk, int node) {
+        if (ShardIds.isShard(chunk.value())) {
+            findOwner(chunk).ifPresent(record -> stripes.forget(record, new NodeChunk(node, chunk)));
+            return;
+        }
         Optional<ChunkRecord.Builder> existing = find(chunk);
         if (existing.isEmpty()) {
             return;
@@ -177,6 +197,10 @@ public final class ChunkLedger {
      * intact replicas. One without a record is kept only if there is no intact replica.
      */
     public void damageReplica(ChunkId chunk, int node) {
+        if (ShardIds.isShard(chunk.value())) {
+            findOwner(chunk).ifPresent(record -> StripeRecords.damage(record, new NodeChunk(node, chunk)));
+            return;
+        }
         Optional<ChunkRecord.Builder> existing = find(chunk);
         if (existing.isEmpty()) {
             return;
@@ -221,14 +245,27 @@ public final class ChunkLedger {
         }
         int wanted = ReplicaCounts.wanted(state.cluster(), record);
         ChunkSpread spread = dropSurplus(chunk, record, spread(record), wanted);
-        int copies = spread.copies().size();
-        int waitsAt = copies < targets.update(chunk, record, copies, wanted) ? copies + 1 : 0;
-        moveQueue(chunk, record, waitsAt);
-        markMisplaced(chunk, record, spread.misplaced(state.cluster(), wanted));
+        if (record.getStripesCount() == 0) {
+            stripes.count(record, Optional.empty());
+            int copies = spread.copies().size();
+            moveQueue(chunk, record, copies < targets.update(chunk, record, copies, wanted) ? copies + 1 : 0);
+            markMisplaced(chunk, record, spread.misplaced(state.cluster(), wanted));
+        } else {
+            evaluateEncoded(chunk, record, wanted);
+        }
         waste.update(chunk, record);
-        count(record, record.getLiveBytes() * record.getReplicasCount());
+        count(record, Redundancy.spaceOf(record, record.getLiveBytes()));
         countSnapshotBytes(record);
         ContentsTables.CHUNKS.put(state.changes(), chunk, record.build());
+    }
+
+    private void evaluateEncoded(ChunkId chunk, ChunkRecord.Builder record, int wanted) {
+        // The target is still recorded, because it applies again when the chunk is decoded.
+        int unused = targets.update(chunk, record, wanted, wanted);
+        EncodedHealth health = EncodedHealth.of(state.cluster(), record, state::node);
+        stripes.count(record, Optional.of(health.state()));
+        moveQueue(chunk, record, health.waitsAt());
+        markMisplaced(chunk, record, health.misplaced());
     }
 
     /**
@@ -240,7 +277,7 @@ public final class ChunkLedger {
         long held = record.getLiveBytes() == 0 && record.getPastBytes() > 0
                 ? unused
                 : Math.min(unused, record.getPastBytes());
-        long more = held * record.getReplicasCount() - record.getSnapshotBytes();
+        long more = Redundancy.spaceOf(record, held) - record.getSnapshotBytes();
         if (more != 0) {
             state.cluster().setSnapshotBytes(state.cluster().getSnapshotBytes() + more);
             record.setSnapshotBytes(record.getSnapshotBytes() + more);
@@ -265,10 +302,14 @@ public final class ChunkLedger {
         record.setInode(owner.inode().value()).setSharedLiveBytes(record.getSharedLiveBytes() - owner.liveBytes());
     }
 
+    void dropReplicas(ChunkId chunk, ChunkRecord.Builder record) {
+        List.copyOf(record.getReplicasList()).forEach(node -> drop(chunk, record, node));
+    }
+
     private void release(ChunkId chunk, ChunkRecord.Builder record) {
-        for (int node : record.getReplicasList().toArray(new Integer[0])) {
-            drop(chunk, record, node);
-        }
+        dropReplicas(chunk, record);
+        stripes.drop(record, shard -> true);
+        stripes.count(record, Optional.empty());
         moveQueue(chunk, record, 0);
         targets.release(chunk, record);
         markMisplaced(chunk, record, false);

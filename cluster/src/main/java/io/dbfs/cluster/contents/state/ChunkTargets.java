@@ -18,15 +18,17 @@ final class ChunkTargets {
     }
 
     /** Adds to the bytes of a chunk that extents of a class refer to; {@code bytes} may be negative. */
-    static void addBytes(ChunkRecord.Builder record, StorageClass storage, long bytes) {
+    static void addBytes(ChunkRecord.Builder record, StorageClass storage, long bytes, long liveBytes) {
         if (StorageClasses.isDefault(storage)) {
             return;
         }
         List<ClassBytes> parts = new ArrayList<>();
         long total = bytes;
+        long live = storage.hasErasure() ? liveBytes : 0;
         for (ClassBytes part : record.getClassBytesList()) {
             if (part.getStorageClass().equals(storage)) {
                 total += part.getBytes();
+                live += part.getLiveBytes();
             } else {
                 parts.add(part);
             }
@@ -38,6 +40,7 @@ final class ChunkTargets {
             parts.add(ClassBytes.newBuilder()
                     .setStorageClass(storage)
                     .setBytes(total)
+                    .setLiveBytes(live)
                     .build());
         }
         record.clearClassBytes().addAllClassBytes(parts);

@@ -27,7 +27,7 @@ final class ChunkWaste {
         boolean held = record.getPastBytes() > 0;
         int rank = held && !ContentsLimits.sparse(length, live) ? 0 : ContentsLimits.wasteRank(length, live);
         move(chunk, record, rank);
-        long reclaimable = rank == 0 || held ? 0 : (length - live) * record.getReplicasCount();
+        long reclaimable = rank == 0 || held ? 0 : Redundancy.spaceOf(record, length - live);
         if (reclaimable != record.getReclaimableBytes()) {
             state.cluster()
                     .setReclaimableBytes(

@@ -8,7 +8,6 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.history.HistorySweep;
 import io.dbfs.proto.ContentsRecord;
-import io.dbfs.proto.DiskPolicy;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
@@ -71,11 +70,10 @@ public final class ContentsState {
     /** Sets {@link #writerClass}; EINVAL if it is out of range. Below feature level 2 it is ignored, as earlier releases do. */
     public void setWriterClass(StorageClass storage) {
         if (knowsClasses()) {
-            writerClass = StorageClasses.of(
-                    storage.getReplicas(),
-                    changes.at().level() >= FeatureLevel.RELEASE_0_4
-                            ? storage.getDisks()
-                            : DiskPolicy.getDefaultInstance());
+            StorageClass known =
+                    changes.at().level() >= FeatureLevel.RELEASE_0_4 ? storage : StorageClass.getDefaultInstance();
+            writerClass = StorageClasses.withErasure(
+                    StorageClasses.of(storage.getReplicas(), known.getDisks()), known.getErasure());
         }
     }
 

@@ -46,7 +46,10 @@ public final class ContentsTables {
     public static final Table<ExtentKey, ExtentRecord> EXTENTS =
             new Table<>(4, EXTENT, Codec.of(ExtentRecord.parser()));
     public static final Table<ChunkId, ChunkRecord> CHUNKS = new Table<>(5, CHUNK, Codec.of(ChunkRecord.parser()));
-    /** Chunks with a replica on a node. */
+    /** The chunk of each shard. */
+    static final Table<ChunkId, Long> SHARDS = new Table<>(47, CHUNK, Codec.LONG);
+
+    /** The replicas and shards on a node. */
     public static final KeySet<NodeChunk> ON_NODE = new KeySet<>(6, NODE_CHUNK);
     /** Under-replicated chunks, sorted by urgency. */
     static final KeySet<BelowCopies> BELOW_COPIES = new KeySet<>(

@@ -9,6 +9,7 @@ import io.dbfs.cluster.contents.state.ContentsTables.Sharer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InternalInodes;
+import io.dbfs.common.ShardIds;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
@@ -170,6 +171,13 @@ public final class ContentsView implements AutoCloseable {
         return ContentsTables.CHUNKS.get(view, chunk);
     }
 
+    /** Returns the chunk of a recorded shard, and any other ID unchanged. */
+    public ChunkId owner(ChunkId file) {
+        return ShardIds.isShard(file.value())
+                ? ContentsTables.SHARDS.get(view, file).map(ChunkId::new).orElse(file)
+                : file;
+    }
+
     /** Whether a file refers to a chunk that holds no bytes of unrelated files. */
     public boolean refers(InodeId inode, ChunkId chunk) {
         return chunk(chunk)
@@ -201,6 +209,12 @@ public final class ContentsView implements AutoCloseable {
         Map<Integer, NodeRecord> nodes = new HashMap<>();
         nodes().forEach(node -> nodes.put(node.getNodeId(), node));
         ContentsTables.CHUNKS.scan(view, new ChunkId(after + 1), 0, (chunk, record) -> {
+            if (record.getStripesCount() > 0) {
+                return visitor.test(
+                        chunk,
+                        !EncodedHealth.of(cluster, record, id -> Optional.ofNullable(nodes.get(id)))
+                                .isRecordedIn(record));
+            }
             ChunkSpread spread = ChunkSpread.of(record, id -> Optional.ofNullable(nodes.get(id)), Set.of());
             int wanted = ReplicaCounts.wanted(cluster, record);
             boolean stale = spread.misplaced(cluster, wanted) != record.getMisplaced()
@@ -237,7 +251,7 @@ public final class ContentsView implements AutoCloseable {
                 view, new Sharer(chunk, 0), 1, (sharer, bytes) -> visitor.test(new InodeId(sharer.inode())));
     }
 
-    /** Visits chunks recorded on a node with ids above {@code after}, in order, until {@code visitor} returns false. */
+    /** Visits replicas and shards recorded on a node with ids above {@code after}, in order, until {@code visitor} returns false. */
     public void chunksOn(int node, long after, Predicate<ChunkId> visitor) {
         ContentsTables.ON_NODE.scan(
                 view, new NodeChunk(node, new ChunkId(after + 1)), 1, replica -> visitor.test(replica.chunk()));

@@ -16,7 +16,7 @@ public record DomainCount(int zones, int hosts) {
     }
 
     /** The same, but no more than {@code most} of each. */
-    DomainCount atMost(int most) {
+    public DomainCount atMost(int most) {
         return new DomainCount(Math.min(most, zones), Math.min(most, hosts));
     }
 }

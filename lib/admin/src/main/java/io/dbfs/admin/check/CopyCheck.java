@@ -57,13 +57,16 @@ public record CopyCheck(String node, long intact, List<String> damaged, List<Str
         }
     }
 
-    /** Verifies all replicas of these chunks, on all nodes in parallel. */
+    /** Verifies all replicas or shards of these chunks, on all nodes in parallel. */
     static List<CopyCheck> run(SystemAccess system, List<ListedNode> nodes, List<ChunkInfo> chunks) {
         Map<ListedNode, Copies> copies = new LinkedHashMap<>();
         for (ListedNode node : nodes) {
             List<ChunkInfo> here = chunks.stream()
                     .filter(chunk ->
                             chunk.getReplicasList().contains(node.getRecord().getNodeId()))
+                    .flatMap(chunk -> FileChunks.files(chunk).stream()
+                            .filter(file -> file.getNodeId() == node.getRecord().getNodeId())
+                            .map(file -> chunk.toBuilder().setId(file.getId()).build()))
                     .toList();
             if (!here.isEmpty()) {
                 copies.put(node, new Copies(new ArrayDeque<>(here), new ArrayList<>(), new LinkedHashMap<>()));

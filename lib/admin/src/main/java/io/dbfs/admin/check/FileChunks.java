@@ -3,17 +3,20 @@ package io.dbfs.admin.check;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.StorageClasses;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.Shard;
 import io.dbfs.proto.StorageClass;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -38,6 +41,7 @@ public record FileChunks(
         Optional<ClusterStatus> mirror,
         int replicas,
         DiskPolicy disks,
+        ErasurePolicy erasure,
         long inlineBytes,
         List<ChunkInfo> chunks) {
     /**
@@ -111,7 +115,20 @@ public record FileChunks(
                 mirror,
                 replicas == 0 ? cluster.getReplicas() : replicas,
                 storage.hasDisks() ? storage.getDisks() : cluster.getFigures().getDisks(),
+                StorageClasses.erasure(storage, cluster.getFigures().getErasure()),
                 inlineBytes,
                 List.copyOf(chunks.values()));
+    }
+
+    /** Returns the files that nodes store for a chunk: its shards, or else its replicas in the same form. */
+    static List<Shard> files(ChunkInfo chunk) {
+        return chunk.hasStripe()
+                ? chunk.getStripe().getShardsList()
+                : chunk.getReplicasList().stream()
+                        .map(node -> Shard.newBuilder()
+                                .setId(chunk.getId())
+                                .setNodeId(node)
+                                .build())
+                        .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.admin.check;
 
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param path from the root of the system
  * @param version counts changes of the contents
  * @param disks the disk policy of the file or its cluster, if there is one
+ * @param erasure the same for the erasure policy
  * @param diskClasses the class of each node that stores chunks, by the node's name
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
@@ -30,6 +32,7 @@ public record FileCopyReport(
         String cluster,
         int replicas,
         @Nullable DiskPolicyView disks,
+        @Nullable ErasurePolicyView erasure,
         Map<String, String> diskClasses,
         long inlineBytes,
         List<String> voters,
@@ -41,7 +44,7 @@ public record FileCopyReport(
 
     public FileCopyReport {
         groups = groups.stream()
-                .sorted(Comparator.comparingInt(group -> group.hosts().size()))
+                .sorted(Comparator.comparingInt(group -> group.fatalHosts().size()))
                 .toList();
     }
 
@@ -53,6 +56,7 @@ public record FileCopyReport(
                 cluster,
                 replicas,
                 disks,
+                erasure,
                 diskClasses,
                 inlineBytes,
                 voters,
@@ -75,8 +79,10 @@ public record FileCopyReport(
 
     /** Returns how many arbitrary hosts may fail at once, or -1 if part of the file is already unreadable. */
     int toleratedHosts() {
-        int fewest =
-                groups.stream().mapToInt(group -> group.hosts().size()).min().orElse(Integer.MAX_VALUE);
+        int fewest = groups.stream()
+                .mapToInt(group -> group.fatalHosts().size())
+                .min()
+                .orElse(Integer.MAX_VALUE);
         return Math.min(fewest - 1, toleratedByMetadata());
     }
 
@@ -99,8 +105,7 @@ public record FileCopyReport(
     List<String> fatalZones() {
         return zones.values().stream()
                 .distinct()
-                .filter(zone -> groups.stream()
-                                .anyMatch(group -> group.hosts().stream().allMatch(host -> isIn(zone, host)))
+                .filter(zone -> groups.stream().anyMatch(group -> group.isLostWith(host -> isIn(zone, host)))
                         || voters.stream().filter(host -> isIn(zone, host)).count() > (voters.size() - 1) / 2)
                 .sorted()
                 .toList();
@@ -110,9 +115,9 @@ public record FileCopyReport(
         return zone.equals(zones.get(host));
     }
 
-    /** The hosts that must not be lost together: each list has all copies of some chunk. */
+    /** The hosts that must not be lost together: each list makes some chunk unreadable. */
     List<List<String>> fatalLosses() {
-        return groups.stream().map(CopyGroup::hosts).distinct().toList();
+        return groups.stream().map(CopyGroup::fatalHosts).distinct().toList();
     }
 
     /** How many hosts or zones may be lost, in a line. */

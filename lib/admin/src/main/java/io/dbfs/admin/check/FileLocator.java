@@ -2,9 +2,11 @@ package io.dbfs.admin.check;
 
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DiskClasses;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
@@ -13,13 +15,14 @@ import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.Shard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -36,10 +39,13 @@ record FileLocator(SystemAccess system) {
         Map<Integer, NodeScrub> nodes = new HashMap<>();
         NodeScrub.ask(system, system.nodes(file.cluster()))
                 .forEach(node -> nodes.put(node.node().getRecord().getNodeId(), node));
-        Map<List<List<String>>, CopyGroup> groups = new HashMap<>();
+        Map<List<?>, CopyGroup> groups = new HashMap<>();
         for (ChunkInfo chunk : file.chunks()) {
             CopyGroup group = group(chunk, file.written(), nodes);
-            groups.merge(List.of(group.nodes(), group.missing(), group.damaged()), group, CopyGroup::and);
+            groups.merge(
+                    List.of(group.nodes(), group.missing(), group.damaged(), Optional.ofNullable(group.shards())),
+                    group,
+                    CopyGroup::and);
         }
         FileCopyReport report = new FileCopyReport(
                 path,
@@ -48,6 +54,7 @@ record FileLocator(SystemAccess system) {
                 file.cluster().getName(),
                 file.replicas(),
                 DiskPolicyView.of(file.disks()),
+                ErasurePolicyView.of(file.erasure()),
                 nodes.values().stream()
                         .map(node -> node.node().getRecord())
                         .filter(node -> node.hasDisk() && !node.getDisk().getMetadataOnly())
@@ -105,22 +112,29 @@ record FileLocator(SystemAccess system) {
     }
 
     private static CopyGroup group(ChunkInfo chunk, Instant written, Map<Integer, NodeScrub> nodes) {
-        List<NodeScrub> listed = chunk.getReplicasList().stream()
-                .map(nodes::get)
-                .filter(Objects::nonNull)
-                .toList();
-        ChunkId id = new ChunkId(chunk.getId());
-        List<NodeScrub> dead = listed.stream()
-                .filter(node -> node.node().getHealth() == Health.DEAD)
-                .toList();
-        List<NodeScrub> damaged =
-                listed.stream().filter(node -> node.isDamaged(id)).toList();
-        List<NodeScrub> good = new ArrayList<>(listed);
-        good.removeAll(dead);
-        good.removeAll(damaged);
+        List<NodeScrub> dead = new ArrayList<>();
+        List<NodeScrub> damaged = new ArrayList<>();
+        List<NodeScrub> good = new ArrayList<>();
+        Map<Integer, String> hostByIndex = new HashMap<>();
         Map<String, String> verified = new TreeMap<>();
-        good.forEach(node -> verified.put(
-                name(node), node.verifiedSince(id, written).map(String::valueOf).orElse(CopyGroup.NOT_YET)));
+        for (Shard file : FileChunks.files(chunk)) {
+            NodeScrub node = nodes.get(file.getNodeId());
+            ChunkId id = new ChunkId(file.getId());
+            if (node == null) {
+                continue;
+            }
+            if (node.node().getHealth() == Health.DEAD) {
+                dead.add(node);
+            } else if (file.getDamaged() || node.isDamaged(id)) {
+                damaged.add(node);
+            } else {
+                good.add(node);
+                hostByIndex.putIfAbsent(file.getIndex(), node.node().getHost());
+                verified.put(
+                        name(node),
+                        node.verifiedSince(id, written).map(String::valueOf).orElse(CopyGroup.NOT_YET));
+            }
+        }
         return new CopyGroup(
                 names(good),
                 good.stream()
@@ -132,7 +146,13 @@ record FileLocator(SystemAccess system) {
                 names(damaged),
                 verified,
                 1,
-                chunk.getLength());
+                chunk.getLength(),
+                chunk.hasStripe()
+                        ? new CopyGroup.Shards(
+                                ErasureShape.of(chunk.getStripe()).toString(),
+                                chunk.getStripe().getDataShards(),
+                                hostByIndex.values().stream().sorted().toList())
+                        : null);
     }
 
     private static List<String> names(List<NodeScrub> nodes) {

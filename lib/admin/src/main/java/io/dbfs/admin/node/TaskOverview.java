@@ -102,6 +102,8 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             case TASK_COMPACTION -> "compaction";
             case TASK_MIRROR -> "mirror";
             case TASK_MIGRATE -> "migrate";
+            case TASK_ENCODE -> "encode";
+            case TASK_DECODE -> "decode";
             case TASK_SCRUB -> "scrub";
             case TASK_REPLICATE -> "replicate";
             case TASK_RECLASSIFY -> "reclassify";

@@ -18,13 +18,15 @@ import java.util.function.Predicate;
  * @param nodes the healthy nodes of the weakest cluster
  * @param nodeHosts the hosts of these nodes, or those that can store metadata if they are fewer
  * @param replicas the number of replicas in that cluster
+ * @param toleratedByShards the hosts that all of its encoded chunks survive
  */
-public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas, int fewestReplicas) {
+public record Resilience(
+        int supernodeVoters, int nodes, int nodeHosts, int replicas, int fewestReplicas, int toleratedByShards) {
     private static final int VOTERS_MAX = 5;
 
     /** For a cluster in which no storage class has fewer replicas than the default. */
     public Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas) {
-        this(supernodeVoters, nodes, nodeHosts, replicas, replicas);
+        this(supernodeVoters, nodes, nodeHosts, replicas, replicas, Integer.MAX_VALUE);
     }
 
     public static Resilience of(GetStatusReply status) {
@@ -47,7 +49,11 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
                 hosts.size(),
                 Math.min(Set.copyOf(hosts).size(), Set.copyOf(metadataHosts).size()),
                 cluster.getReplicas(),
-                fewest == 0 ? cluster.getReplicas() : fewest);
+                fewest == 0 ? cluster.getReplicas() : fewest,
+                cluster.getFigures().getEncodedList().stream()
+                        .mapToInt(group -> group.getState().getFatalHosts() - 1)
+                        .min()
+                        .orElse(Integer.MAX_VALUE));
     }
 
     private static List<String> healthyHosts(ClusterStatus cluster, Predicate<DiskFacts> selected) {
@@ -60,7 +66,7 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
     /** Returns how many hosts can fail at once, whichever they are, without an outage or a loss of data. */
     public int toleratedHosts() {
         int quorum = (Math.min(supernodeVoters, Math.min(nodeHosts, VOTERS_MAX)) - 1) / 2;
-        return Math.max(0, Math.min(quorum, Math.min(fewestReplicas, nodeHosts) - 1));
+        return Math.max(0, Math.min(Math.min(quorum, toleratedByShards), Math.min(fewestReplicas, nodeHosts) - 1));
     }
 
     /** Returns a summary for the administrator. */
@@ -72,6 +78,9 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
         int tolerated = toleratedHosts();
         if (tolerated > 0) {
             return "The system survives the loss of any " + (tolerated == 1 ? "one host." : tolerated + " hosts.");
+        }
+        if (toleratedByShards < 1) {
+            return "Some erasure-coded data does not survive the loss of a host until it is repaired.";
         }
         if (replicas == 1) {
             return "The system keeps one replica of all data, so files are lost with their disk.";

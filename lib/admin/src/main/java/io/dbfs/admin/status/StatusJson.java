@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.admin.tree.DiskPolicyView;
+import io.dbfs.admin.tree.EncodedView;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.admin.tree.SnapshotViews;
 import io.dbfs.common.DiskClasses;
 import io.dbfs.common.Refusals;
@@ -142,6 +144,9 @@ public final class StatusJson {
                 cluster.getFreeBytes(),
                 mirror(cluster.getPair()),
                 DiskPolicyView.of(cluster.getFigures().getDisks()),
+                ErasurePolicyView.of(cluster.getFigures().getErasure()),
+                EncodedView.of(cluster.getFigures()),
+                figures == null ? null : figures.getChunksErasureBlocked(),
                 cluster.getClassesList().stream()
                         .map(space -> new ClassView(
                                 DiskClasses.text(space.getDiskClass()),
@@ -259,6 +264,9 @@ public final class StatusJson {
             long freeBytes,
             @Nullable MirrorView mirror,
             @Nullable DiskPolicyView disks,
+            @Nullable ErasurePolicyView erasure,
+            List<EncodedView> encoded,
+            @Nullable Long chunksErasureBlocked,
             List<ClassView> classes,
             List<NodeView> nodes) {}
 

@@ -2,6 +2,7 @@ package io.dbfs.admin.tree;
 
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Progress;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.StorageClasses;
@@ -9,6 +10,7 @@ import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DiskPolicy;
+import io.dbfs.proto.ErasurePolicy;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Inode;
@@ -22,6 +24,7 @@ import io.dbfs.proto.SetFileClassesRequest;
 import io.dbfs.proto.SetReplicasRequest;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StorageClass;
+import io.dbfs.proto.StripesGrpc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +59,24 @@ public record ReplicaCountAdmin(SystemAccess access) {
     /** Sets the default disk policy of a cluster. */
     public void setDisks(ClusterStatus cluster, DiskPolicy disks) {
         access.cluster(cluster, MembersGrpc.getSetDiskPolicyMethod(), disks);
+    }
+
+    /** Sets the default erasure policy of a cluster. */
+    public void setErasure(ClusterStatus cluster, ErasurePolicy erasure) {
+        access.cluster(cluster, StripesGrpc.getSetErasurePolicyMethod(), erasure);
+    }
+
+    /** Fails if a cluster cannot place the shape of a policy. Returns nothing for a policy without a shape. */
+    public Optional<ErasureForecast> forecast(ClusterStatus cluster, ErasurePolicy erasure) {
+        return ErasureShape.of(erasure).map(shape -> ErasureForecast.of(cluster, shape, access.nodes(cluster)));
+    }
+
+    /** The same for all clusters in which the files of a directory may be stored. */
+    public List<ErasureForecast> forecast(ErasurePolicy erasure) {
+        return access.allClusters().stream()
+                .filter(ReplicaCountAdmin::isInUse)
+                .flatMap(cluster -> forecast(cluster, erasure).stream())
+                .toList();
     }
 
     /** Returns a cluster by its name, or fails with the names that exist. */

@@ -10,7 +10,7 @@ class FileCopyReportTest {
     private static final Map<String, String> ZONES = Map.of("a", "x", "b", "x", "c", "y", "d", "z");
 
     private static CopyGroup on(String... hosts) {
-        return new CopyGroup(List.of(hosts), List.of(hosts), List.of(), List.of(), Map.of(), 1, 100);
+        return new CopyGroup(List.of(hosts), List.of(hosts), List.of(), List.of(), Map.of(), 1, 100, null);
     }
 
     private static FileCopyReport report(String voters, CopyGroup... groups) {
@@ -20,6 +20,7 @@ class FileCopyReportTest {
                 1,
                 "c",
                 2,
+                null,
                 null,
                 Map.of(),
                 0,
@@ -61,5 +62,27 @@ class FileCopyReportTest {
         FileCopyReport report = report("abc");
         assertEquals("n1 (host a, zone x)", report.located("n1"));
         assertEquals("n5 (host e)", report.located("n5"));
+    }
+
+    private static CopyGroup shardsOn(String hosts) {
+        List<String> each = List.of(hosts.split(""));
+        return new CopyGroup(
+                each,
+                each.stream().distinct().toList(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                1,
+                100,
+                new CopyGroup.Shards("4+2", 4, each));
+    }
+
+    @Test
+    void aStripeSurvivesTheHostsThatLeaveEnoughShards() {
+        assertEquals(2, report("abcde", shardsOn("abcdef")).toleratedHosts());
+        assertEquals(1, report("abcde", shardsOn("aabbcc")).toleratedHosts());
+        assertEquals(0, report("abcde", shardsOn("abbcc")).toleratedHosts());
+        assertEquals(-1, report("abcde", shardsOn("abc")).toleratedHosts());
+        assertEquals(List.of("x"), report("acd", shardsOn("aabbcc")).fatalZones());
     }
 }

@@ -33,6 +33,8 @@ public final class ChunkRead {
     /** The node refused the read: its reply is complete, and the connection can be reused. */
     private boolean refused;
 
+    private boolean fromShards;
+
     /**
      * Creates an attempt without starting it.
      *
@@ -129,6 +131,7 @@ public final class ChunkRead {
             }
             ChunkReadHeader header = ChunkReadHeader.parseFrom(bytes);
             at += receive(connection, header, at, target);
+            fromShards = header.getFromShards();
             if (shortCircuit != null && header.hasDescriptorSocket()) {
                 shortCircuit.learned(address, header.getDescriptorSocket());
             }
@@ -172,5 +175,10 @@ public final class ChunkRead {
         if (current != null) {
             current.discard();
         }
+    }
+
+    /** Returns whether the node has answered a completed read from shards instead of a replica. */
+    public boolean wasFromShards() {
+        return fromShards;
     }
 }

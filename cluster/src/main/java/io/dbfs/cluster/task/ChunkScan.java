@@ -9,13 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /**
- * Finds the chunks that have a replica on the wrong disk class. Chunks age without any command, so the records are scanned repeatedly,
+ * Finds the chunks that have to be moved or converted. Chunks age without any command, so the records are scanned repeatedly,
  * and a new leader needs no stored state. Thread-safe, and no lock is held while records are read.
  */
-final class MigrationScan {
+final class ChunkScan {
     private static final int SCAN_PER_TICK = 5000;
     private static final int QUEUED_MAX = 1024;
     private static final int OFFERED_MAX = 64;
@@ -26,6 +27,9 @@ final class MigrationScan {
     private static final long PAUSE_TICKS_MAX =
             BackgroundTimer.REBALANCE_PAUSE.duration().toSeconds();
 
+    private final Source source;
+    private final int perTick;
+    private final int pauseFactor;
     private final Set<ChunkId> queued = new LinkedHashSet<>();
 
     /** The records of these chunks may not show their last move yet. */
@@ -37,26 +41,51 @@ final class MigrationScan {
     private long overflowedInPass;
     private long overflowed;
 
+    private interface Source {
+        void visit(ContentsView view, long after, BiPredicate<ChunkId, ChunkRecord> visitor);
+    }
+
+    private ChunkScan(Source source, int perTick, int pauseFactor) {
+        this.source = source;
+        this.perTick = perTick;
+        this.pauseFactor = pauseFactor;
+    }
+
+    static ChunkScan ofAll() {
+        return new ChunkScan(ContentsView::chunkRecords, SCAN_PER_TICK, PAUSE_FACTOR);
+    }
+
+    /** Returns a scan of the chunks with one rank in the repair index, which never pauses. */
+    static ChunkScan ofDegraded(int rank) {
+        return new ChunkScan(
+                (view, after, visitor) -> view.belowCopies(
+                        rank,
+                        after,
+                        chunk -> visitor.test(chunk, view.chunk(chunk).orElseThrow())),
+                RepairScan.SCAN_MAX,
+                0);
+    }
+
     /** What a chunk needs. */
     enum Need {
         NOTHING,
         MOVE,
-        /** Its policy names a class in which no suitable disk has room. */
+        /** No suitable disk has room. */
         SPACE
     }
 
     /** Scans the next chunks. It is called once per second. */
-    void tick(ContentsView view, Function<ChunkRecord, Need> needs) {
+    void tick(ContentsView view, BiFunction<ChunkId, ChunkRecord, Need> needs) {
         for (ChunkId chunk : beginTick()) {
-            if (view.chunk(chunk).map(needs).orElse(Need.NOTHING) != Need.MOVE) {
+            if (view.chunk(chunk).map(record -> needs.apply(chunk, record)).orElse(Need.NOTHING) != Need.MOVE) {
                 postpone(chunk);
             }
         }
         nextPosition().ifPresent(start -> {
-            int[] left = {SCAN_PER_TICK};
+            int[] left = {perTick};
             boolean[] isAtEnd = {true};
-            view.chunkRecords(start, (chunk, record) -> {
-                isAtEnd[0] = add(chunk, needs.apply(record)) && --left[0] > 0;
+            source.visit(view, start, (chunk, record) -> {
+                isAtEnd[0] = add(chunk, needs.apply(chunk, record)) && --left[0] > 0;
                 return isAtEnd[0];
             });
             if (isAtEnd[0]) {
@@ -92,7 +121,7 @@ final class MigrationScan {
 
     private synchronized void endPass() {
         overflowed = overflowedInPass;
-        pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * PAUSE_FACTOR);
+        pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * pauseFactor);
         restart();
     }
 

@@ -1,0 +1,30 @@
+package io.dbfs.cluster.erasure;
+
+import io.dbfs.common.ChunkId;
+import io.dbfs.proto.NodeAddress;
+import java.nio.ByteBuffer;
+
+/** Access to the files on a cluster's nodes. Methods block for a bounded time, and fail with an FsException. Thread-safe. */
+public interface ShardIo {
+    /** Fills a buffer with verified bytes of a shard or a chunk. Fails with ENOENT if it is missing, and with EIO if it is damaged. */
+    void read(NodeAddress node, ChunkId file, int offset, ByteBuffer target);
+
+    /** Whether a read from this node has recently got no response. */
+    boolean isSuspect(NodeAddress node);
+
+    Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
+
+    /** A shard that is being written. Closing it before {@link #seal} discards it. */
+    interface Upload extends AutoCloseable {
+        /** Sends whole blocks with their checksums, or the label. The buffer's position does not change. */
+        void append(ByteBuffer bytes, int[] checksums);
+
+        /** Completes the shard, without waiting for the disk. */
+        void seal();
+
+        void awaitDurable();
+
+        @Override
+        void close();
+    }
+}

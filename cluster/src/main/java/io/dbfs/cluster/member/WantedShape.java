@@ -1,0 +1,58 @@
+package io.dbfs.cluster.member;
+
+import io.dbfs.common.ErasureShape;
+import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ClassBytes;
+import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.ErasurePolicy;
+import io.dbfs.proto.StorageClass;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives the layout of a chunk from the erasure policies of the files that refer to it. */
+public final class WantedShape {
+    private WantedShape() {}
+
+    /** Returns nothing if the chunk belongs in replicas, which take precedence if its files disagree. Otherwise the safest shape does. */
+    public static Optional<ErasureShape> of(ContentsRecord cluster, ChunkRecord chunk, Instant now) {
+        if (chunk.getLiveBytes() == 0 && chunk.getReplicasCount() == 0 && chunk.getStripesCount() == 1) {
+            // Deleting a file must not take space, as decoding it for an older snapshot would.
+            return Optional.of(ErasureShape.of(chunk.getStripes(0)));
+        }
+        boolean awaitsCompaction = chunk.getWasteRank() != 0 && chunk.getStripesCount() == 0;
+        long ageSeconds = now.getEpochSecond() - chunk.getCreatedSeconds();
+        List<ErasurePolicy> policies = policies(cluster, chunk);
+        if (awaitsCompaction
+                || policies.stream()
+                        .anyMatch(policy -> policy.getDataShards() == 0 || ageSeconds < policy.getAfterSeconds())) {
+            return Optional.empty();
+        }
+        return policies.stream()
+                .flatMap(policy -> ErasureShape.of(policy).stream())
+                .max(Comparator.comparingInt(ErasureShape::parity).thenComparingInt(shape -> -shape.data()))
+                .filter(shape -> shape.suits(chunk.getLength()));
+    }
+
+    /** Snapshots keep the policy of their time. They only decide if no file is left, or a change would wait for their expiry. */
+    private static List<ErasurePolicy> policies(ContentsRecord cluster, ChunkRecord chunk) {
+        List<ErasurePolicy> policies = new ArrayList<>();
+        ErasurePolicy usual = cluster.getErasure();
+        long withoutPolicy = chunk.getLiveBytes();
+        for (ClassBytes part : chunk.getClassBytesList()) {
+            StorageClass storage = part.getStorageClass();
+            if (storage.hasErasure() && (part.getLiveBytes() > 0 || chunk.getLiveBytes() == 0)) {
+                policies.add(storage.getErasure());
+                withoutPolicy -= part.getLiveBytes();
+            } else if (!storage.hasErasure() && storage.getReplicas() != 0) {
+                usual = ErasurePolicy.getDefaultInstance();
+            }
+        }
+        if (withoutPolicy > 0 || policies.isEmpty()) {
+            policies.add(usual);
+        }
+        return policies;
+    }
+}

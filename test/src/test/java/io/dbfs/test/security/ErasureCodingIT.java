@@ -1,0 +1,219 @@
+package io.dbfs.test.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DbfsCommand;
+import io.dbfs.test.harness.HostNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three hosts with two disks each, and a directory with the policy 4+2. */
+@Timeout(600)
+final class ErasureCodingIT {
+    private static final HostNetwork NETWORK = new HostNetwork();
+    private static final String INTACT = "survives the loss of any 2 disks or any one host";
+    private static final String SHARDS = " -name '8*.chunk'";
+    private static final long FILE_BYTES = 16 << 20;
+
+    @TempDir
+    static Path directory;
+
+    private static List<DiskHost> hosts;
+    private static DiskHost first;
+    private static DiskHost guest;
+
+    @BeforeAll
+    @Timeout(900)
+    static void createSystem() throws IOException {
+        List<DiskHost> all = NETWORK.start(directory, "a", "b", "c", "guest").stream()
+                .map(DiskHost::new)
+                .toList();
+        hosts = all.subList(0, 3);
+        guest = all.get(3);
+        first = hosts.get(0);
+        for (DiskHost host : hosts) {
+            host.format("one", "two");
+            String setup =
+                    (host.equals(first) ? "init" : "join " + HostNetwork.token(first.dbfs("token create --role node")))
+                            + " --disk @one --disk @two";
+            host.dbfs(setup + " --no-start");
+            host.run("echo 'dead_after: 12s' >>/etc/dbfs/disk1.yaml");
+            host.dbfs(setup);
+        }
+        first.dbfs("snapshot schedule --off");
+        first.dbfs("mount " + first.network().mount() + " --daemon");
+        first.run("head -c " + FILE_BYTES + " /dev/urandom >original");
+    }
+
+    @AfterAll
+    static void destroySystem() {
+        NETWORK.close();
+    }
+
+    @BeforeEach
+    void writeAFile() {
+        first.awaitNodes(9, " healthy ");
+        first.onMount("rm -rf cold; mkdir cold; sync . cold");
+        Await.until("all chunks are deleted", DiskHost.WITHIN, () -> storedBytes() == 0);
+        first.dbfs("put @original /cold/file");
+    }
+
+    private static long storedBytes() {
+        return hosts.stream()
+                .flatMap(host -> host.run("find one two -ignore_readdir_race -name '*.chunk' -printf '%b\\n'")
+                        .lines())
+                .mapToLong(blocks -> 512 * Long.parseLong(blocks))
+                .sum();
+    }
+
+    private static void encode() {
+        String forecast = first.dbfs("policy set /cold --erasure 4+2 --after 1s --recursive");
+        assertTrue(forecast.contains(INTACT) && forecast.contains("saves 25 %"), forecast);
+        awaitEncoded();
+    }
+
+    private static void awaitEncoded() {
+        Await.until("only shards are stored", DiskHost.WITHIN, () -> {
+            long stored = storedBytes();
+            return stored >= 1.5 * FILE_BYTES && stored <= 1.55 * FILE_BYTES;
+        });
+        first.await("status", status -> status.contains("2 chunks, 16.0 MiB stored in 24.0 MiB; " + INTACT));
+    }
+
+    private static void verify(String file) {
+        first.dbfs("get " + file + " @copy");
+        first.run("cmp original copy; rm copy");
+    }
+
+    private static void damage(DiskHost host, String disks) {
+        host.run("find " + disks + SHARDS
+                + " -exec dd if=/dev/zero of={} bs=64 count=1 conv=notrunc,fsync status=none \\;");
+    }
+
+    @Test
+    void anUnsafeShapeIsRefusedWithThoseThatFit() {
+        DbfsCommand.Result refusal = first.network().tryDbfs("policy set /cold --erasure 6+3".split(" "));
+        assertEquals(1, refusal.status());
+        assertTrue(refusal.err().contains("2+1, 2+2 to 4+2"), refusal.err());
+        assertEquals(
+                2,
+                first.network()
+                        .tryDbfs("cluster set main --erasure 4".split(" "))
+                        .status());
+        assertTrue(first.network()
+                .tryDbfs("policy set /cold --replicas 3 --erasure 2+1".split(" "))
+                .err()
+                .contains("--yes"));
+        assertFalse(first.dbfs("policy show /cold").contains("erasure"));
+    }
+
+    @Test
+    void anEncodedFileStaysWritableAndFollowsItsPolicy() {
+        first.dbfs("snapshot create before");
+        try {
+            first.onMount("head -c 1 cold/file >/dev/null");
+            encode();
+            first.onMount("cmp cold/file " + DiskHost.DISKS + "original; cp cold/file cold/clone; sync cold/clone");
+            first.onMount(
+                    "printf changed | dd of=cold/file bs=1 seek=2097150 conv=notrunc,fsync status=none; grep -q changed cold/file");
+            first.dbfs("policy set /cold --erasure 2+1 --after 1s --recursive --yes");
+            first.await("why /cold/file", why -> why.contains("2+1 shards") && !why.contains("4+2"));
+            first.onMount("cmp .snapshots/before/cold/file " + DiskHost.DISKS + "original");
+            first.dbfs("policy set /cold --erasure default --recursive");
+            first.await("status", status -> !status.contains("Encoded as"));
+            verify("/cold/clone");
+        } finally {
+            first.dbfs("snapshot delete before");
+        }
+    }
+
+    @Test
+    void aFileIsReadWhileAHostIsDown() throws IOException {
+        encode();
+        assertTrue(first.dbfs("whatif --lose b-disk1,c-disk2").contains("no file is lost"));
+        hosts.get(2).killStorage();
+        try {
+            verify("/cold/file");
+            first.await("status", status -> status.contains("survives no further failure"));
+            first.onMount("cmp cold/file " + DiskHost.DISKS + "original");
+        } finally {
+            hosts.get(2).startStorage();
+        }
+        awaitEncoded();
+    }
+
+    @Test
+    void twoBadShardsAreRepairedAndThreeAreReported() {
+        encode();
+        damage(hosts.get(1), "one");
+        hosts.get(2).run("find two" + SHARDS + " -delete");
+        verify("/cold/file");
+        first.dbfs("scrub start");
+        first.dbfs("gc");
+        awaitEncoded();
+        first.dbfs("fsck");
+        damage(first, "one two");
+        damage(hosts.get(1), "two");
+        first.onMount("! cat cold/file 2>/tmp/error >/dev/null; grep -q 'Input/output error' /tmp/error");
+        first.await("status --lost", lost -> lost.contains("/cold/file"));
+        first.await("fsck", report -> report.contains("/cold/file"));
+    }
+
+    @Test
+    void aDrainWithoutASpareDiskFallsBackToReplicas() {
+        encode();
+        first.dbfs("node drain b-disk2 --wait");
+        try {
+            first.await("status", status -> !status.contains("Encoded as"));
+            verify("/cold/file");
+        } finally {
+            first.dbfs("node undrain b-disk2");
+        }
+        awaitEncoded();
+    }
+
+    @Test
+    void aBackupFromBeforeTheEncodingFindsTheShards() throws IOException {
+        Path backup = directory.resolve("backup");
+        first.dbfs("backup create --keep-snapshot 0 " + backup);
+        encode();
+        hosts.forEach(DiskHost::killStorage);
+        hosts.forEach(host -> host.dbfs("backup restore --replace " + backup + " /etc/dbfs/disk1.yaml"));
+        for (DiskHost host : hosts) {
+            host.startStorage();
+        }
+        Await.until(
+                "the chunks are decoded, because the backup has no policy",
+                DiskHost.WITHIN,
+                () -> hosts.stream()
+                        .allMatch(host -> host.run("find one two" + SHARDS).isBlank()));
+        verify("/cold/file");
+    }
+
+    @Test
+    void anExportReadsEncodedFilesAndPacks() {
+        encode();
+        first.onMount("mkdir cold/small; head -c 2M " + DiskHost.DISKS
+                + "original | split -b 16K - cold/small/; sync cold/small/*");
+        first.dbfs("gc");
+        first.await("why /cold/small/ca", why -> why.contains("4+2 shards"));
+        first.dbfs("export create cold --path /cold");
+        guest.dbfs("join " + HostNetwork.token(first.dbfs("token create --role mount --export cold")));
+        guest.dbfs("mount " + guest.network().mount() + " --daemon");
+        damage(hosts.get(1), "one two");
+
+        assertEquals(
+                first.run("(cat original; head -c 2M original) | sha256sum"),
+                guest.onMount("cat file small/* | sha256sum"));
+    }
+}
