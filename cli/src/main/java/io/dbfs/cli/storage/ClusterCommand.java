@@ -80,7 +80,7 @@ final class ClusterCommand extends BaseCommand {
     @Command(
             name = "set",
             description = {
-                "Changes the number of replicas, the erasure coding or the disk class of a cluster.",
+                "Changes the replicas, erasure coding or disk class of a cluster.",
                 "They apply to all files without a policy of their own (see `dbfs policy`). Existing data is"
                         + " converted in the background. Lowering the redundancy asks for confirmation."
             },

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code dbfs policy}. */
 @Command(
         name = "policy",
-        description = "Controls the replicas, erasure coding, disk class and mirroring of a directory's files.",
+        description = "Controls the redundancy, disk class and mirroring of a directory's files.",
         footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
 final class PolicyCommand extends BaseCommand {
     /** The settings to change, of which there is at least one. */

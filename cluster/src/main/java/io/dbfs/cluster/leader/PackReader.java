@@ -133,6 +133,9 @@ final class PackReader {
                 LOG.debug("read of pack {} from {}: {}", pack, node.getAddress(), failure.getMessage());
                 if (failure.errno() == Errno.EIO || failure.errno() == Errno.ENOENT) {
                     suspect.accept(pack, node.getNodeId());
+                } else if (run.pack.hasStripe() && failure.errno() == Errno.ETIMEDOUT) {
+                    // The node may be waiting for a shard, for which each of the others would wait again.
+                    unreachable.addAll(run.pack.getReplicasList());
                 } else {
                     unreachable.add(node.getNodeId());
                 }

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param unrecorded chunks on the node without a record of a replica there, as their records describe them
  * @param garbage chunks on the node that have no record and can never be committed
  * @param missing chunks recorded on the node that it did not list
- * @param unknownShards shards on the node that no record names
+ * @param unknownShards shards on the node that are not recorded there
  */
 public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Long> missing, List<Long> unknownShards) {
     public static ChunkAudit of(ContentsView view, CheckChunksRequest request) {
@@ -30,7 +30,7 @@ public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Lo
         for (long id : request.getChunkIdsList()) {
             ChunkId chunk = new ChunkId(id);
             if (ShardIds.isShard(id)) {
-                if (view.owner(chunk).equals(chunk) && !view.drops(node, chunk)) {
+                if (!view.holds(node, chunk) && !view.drops(node, chunk)) {
                     unknownShards.add(id);
                 }
                 continue;

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.leader.PackingCluster.Step;
 import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -341,6 +342,19 @@ final class PackerTest {
 
         assertEquals(5, extents.stream().map(inline).filter(Extent::hasInline).count());
         assertEquals(1 + 5, cluster.reads);
+
+        cluster.reads = 0;
+        List<ChunkInfo> encoded = packs.stream()
+                .map(pack -> pack.toBuilder()
+                        .setStripe(new ErasureShape(2, 1).emptyStripe())
+                        .build())
+                .toList();
+        assertEquals(
+                extents,
+                extents.stream()
+                        .map(cluster.packs.read(extents, encoded, Integer.MAX_VALUE))
+                        .toList());
+        assertEquals(1, cluster.reads, "all nodes of a stripe would wait for the same shard");
     }
 
     @Test

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.member.LeaderCommands;
+import io.dbfs.common.ChunkId;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
+import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.DiskPolicy;
@@ -190,6 +192,40 @@ final class ErasurePlannerTest {
         cluster.audit();
         cluster.runFor(20);
         assertEquals(repaired, cluster.shards.keySet());
+    }
+
+    @Test
+    void theRescuedShardsOfRemovedNodesAreAdopted() {
+        ErasureCluster cluster = encoded(4, "2+1");
+        List<Integer> before = holders(cluster);
+        List<Integer> removed = before.subList(0, 2);
+        for (int node : removed) {
+            cluster.silent.add(node);
+            cluster.run(LeaderCommands.forceOut(node));
+            cluster.run(LeaderCommands.remove(node));
+        }
+        cluster.run(LeaderCommands.refresh(List.of(new ChunkId(FILE)), List.of()));
+        assertEquals(1, cluster.read(ContentsView::cluster).getChunksLost());
+
+        int rescuer = before.get(2);
+        cluster.shards.replaceAll((id, label) -> {
+            ShardLabel.Builder copied = label.toBuilder();
+            copied.getStripeBuilder().getShardsBuilder(0).setNodeId(rescuer);
+            return copied.build();
+        });
+        CheckChunksRequest listing = CheckChunksRequest.newBuilder()
+                .setNodeId(rescuer)
+                .addAllChunkIds(cluster.shards.keySet())
+                .build();
+        assertEquals(
+                2,
+                cluster.read(view -> ChunkAudit.of(view, listing))
+                        .unknownShards()
+                        .size());
+        cluster.audit();
+        cluster.runFor(30);
+        assertStored(cluster, 0, 3);
+        assertEquals(2, cluster.record(FILE).getCounted().getState().getFatalHosts());
     }
 
     @Test

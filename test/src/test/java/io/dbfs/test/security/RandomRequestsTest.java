@@ -21,6 +21,7 @@ import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.SessionsGrpc;
+import io.dbfs.proto.StripesGrpc;
 import io.dbfs.proto.UsersGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.services.Gateway;
@@ -105,6 +106,7 @@ final class RandomRequestsTest {
                     ContentsGrpc.getServiceDescriptor(),
                     LocksGrpc.getServiceDescriptor(),
                     ChunkControlGrpc.getServiceDescriptor(),
+                    StripesGrpc.getServiceDescriptor(),
                     MembersGrpc.getServiceDescriptor())) {
                 call(service, channels.control(node));
             }

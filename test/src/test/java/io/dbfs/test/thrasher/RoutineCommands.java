@@ -87,7 +87,11 @@ final class RoutineCommands {
                 : dice.oneOf(run.site().shape().erasureShapes()) + " --after " + dice.between(1, 3) + "s";
         attempt(round, name + " --erasure", () -> {
             DbfsCommand.Result result = run.admin().attempt(name + subject + " --yes --erasure " + policy);
-            return result.err().contains("cannot place") ? new DbfsCommand.Result(0, "", "") : result;
+            if (!result.err().contains("cannot place")) {
+                return result;
+            }
+            run.journal().countStep("erasure shapes refused");
+            return new DbfsCommand.Result(0, "", "");
         });
     }
 

@@ -51,7 +51,7 @@ record Shape(
                     });
         }
         return new Shape(
-                128 * dice.between(1, 4),
+                dice.oneOf(List.of(128, 256, 256, 512)),
                 dice.oneIn(3) ? 1 : 2,
                 dice.between(2, 3),
                 dice.oneIn(2),

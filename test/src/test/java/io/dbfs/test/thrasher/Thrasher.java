@@ -67,7 +67,10 @@ final class Thrasher implements AutoCloseable {
                         workspace.name(),
                         (program, own) -> new Worker(this, new Round(), workspace, program, own).populate()))
                 .toList());
-        admin.run("cluster set " + Site.MAIN + " --yes --after 1s --erasure 2+1");
+        if (!dice.oneIn(4)) {
+            admin.run("cluster set " + Site.MAIN + " --yes --after 1s --erasure "
+                    + dice.oneOf(site.shape().erasureShapes()));
+        }
         checks.storeObject();
         checks.contents();
         while (actions.hasNext()) {

@@ -267,6 +267,11 @@ public final class ContentsView implements AutoCloseable {
         ContentsTables.DROPS.scan(view, NodeChunk.first(node), 1, drop -> visitor.test(drop.chunk()));
     }
 
+    /** Whether a replica or a shard is recorded on a node. */
+    public boolean holds(int node, ChunkId file) {
+        return ContentsTables.ON_NODE.contains(view, new NodeChunk(node, file));
+    }
+
     /** Whether a node has to delete a chunk. */
     public boolean drops(int node, ChunkId chunk) {
         return ContentsTables.DROPS.contains(view, new NodeChunk(node, chunk));

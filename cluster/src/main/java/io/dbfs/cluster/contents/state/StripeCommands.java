@@ -38,6 +38,7 @@ public final class StripeCommands {
             ChunkId chunk = new ChunkId(label.getChunkId());
             Optional<ChunkRecord.Builder> record = state.chunks().find(chunk).filter(known -> matches(known, label));
             for (Shard shard : label.getStripe().getShardsList()) {
+                record.ifPresent(known -> stripes.forgetOnRemovedNode(known, shard.getId()));
                 if (!ShardIds.isShard(shard.getId())
                         || state.node(shard.getNodeId()).isEmpty()
                         || !stripes.isUnknown(shard)) {

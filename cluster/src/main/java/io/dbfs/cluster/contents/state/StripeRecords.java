@@ -54,6 +54,13 @@ final class StripeRecords {
         remove(record, shard -> key(shard).equals(file));
     }
 
+    /** Lets a shard be adopted again if its node was removed by force, and its file appears on another node. */
+    void forgetOnRemovedNode(ChunkRecord.Builder record, long id) {
+        remove(
+                record,
+                shard -> shard.getId() == id && state.node(shard.getNodeId()).isEmpty());
+    }
+
     /** Removes shards from the record, and queues them for deletion. */
     void drop(ChunkRecord.Builder record, Predicate<Shard> dropped) {
         Redundancy.allShards(record).filter(dropped).forEach(this::delete);
