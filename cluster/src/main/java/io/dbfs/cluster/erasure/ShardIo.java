@@ -12,7 +12,10 @@ public interface ShardIo {
     /** Whether a read from this node has recently got no response. */
     boolean isSuspect(NodeAddress node);
 
-    Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
+    /** Whether a node is in this process, so that reading from it causes no network traffic. */
+boolean isLocal(NodeAddress node);
+
+Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
 
     /** A shard that is being written. Closing it before {@link #seal} discards it. */
     interface Upload extends AutoCloseable {

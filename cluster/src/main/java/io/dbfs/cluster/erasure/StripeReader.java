@@ -1,5 +1,6 @@
 package io.dbfs.cluster.erasure;
 
+import java.util.function.Predicate;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
@@ -124,17 +125,16 @@ public final class StripeReader {
         return node;
     }
 
-    /** Prefers reachable nodes, then intact shards, and then those that need no decoding. */
+    /** Prefers reachable nodes, then intact shards, then those that need no decoding, and then local ones. */
     private List<Shard> order(Set<Integer> wanted) {
-        Set<Integer> suspects = nodes.values().stream()
-                .filter(io::isSuspect)
-                .map(NodeAddress::getNodeId)
-                .collect(Collectors.toSet());
+        Set<Integer> suspects = select(io::isSuspect); Set<Integer> local = select(io::isLocal);
         return chunk.getStripe().getShardsList().stream()
                 .sorted(Comparator.<Shard, Boolean>comparing(
                                 shard -> shard.getUnreachable() || suspects.contains(shard.getNodeId()))
                         .thenComparing(Shard::getDamaged)
-                        .thenComparing(shard -> !wanted.contains(shard.getIndex())))
+                        .thenComparing(shard -> !wanted.contains(shard.getIndex())).thenComparing(shard -> !local.contains(shard.getNodeId())))
                 .toList();
     }
+
+private Set<Integer> select(Predicate<NodeAddress> filter) { return nodes.values().stream().filter(filter).map(NodeAddress::getNodeId).collect(Collectors.toSet()); }
 }

@@ -1,5 +1,7 @@
 package io.dbfs.cluster.erasure;
 
+import java.util.Comparator;
+import java.util.Set;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
@@ -100,10 +102,9 @@ public final class StripeWriter {
 
     private void readReplica(int offset, ByteBuffer target) {
         FsException last = new FsException(Errno.ENOENT, "no replica is known");
-        Map<Boolean, List<NodeAddress>> bySuspicion =
-                new TreeMap<>(task.getSourcesList().stream().collect(Collectors.partitioningBy(io::isSuspect)));
-        for (NodeAddress node :
-                bySuspicion.values().stream().flatMap(List::stream).toList()) {
+        Set<NodeAddress> suspects = task.getSourcesList().stream().filter(io::isSuspect).collect(Collectors.toSet());
+List<NodeAddress> sources = task.getSourcesList().stream().sorted(Comparator.<NodeAddress, Boolean>comparing(suspects::contains).thenComparing(node -> !io.isLocal(node))).toList();
+for (NodeAddress node : sources) {
             try {
                 io.read(node, new ChunkId(chunk.getId()), offset, target.duplicate());
                 return;

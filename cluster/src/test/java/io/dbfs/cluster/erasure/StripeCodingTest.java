@@ -46,9 +46,10 @@ final class StripeCodingTest implements ShardIo {
     private final MemoryChunkStore store = new MemoryChunkStore(InstantSource.system(), 1L << 30);
     private final Map<Integer, Errno> failing = new HashMap<>();
     private final Set<Long> durable = new HashSet<>();
-    private byte[] data = {};
+    private final Set<Integer> local = new HashSet<>();
+private byte[] data = {};
     private long nextId = 100;
-    private long readBytes;
+    private long remoteBytes;
 
     @Override
     public void read(NodeAddress node, ChunkId file, int offset, ByteBuffer target) {
@@ -57,7 +58,7 @@ final class StripeCodingTest implements ShardIo {
             target.put((byte) 1);
             throw new FsException(failure, "injected");
         }
-        readBytes += target.remaining();
+        remoteBytes += isLocal(node) ? 0 : target.remaining();
         if (file.equals(CHUNK)) {
             target.put(data, offset, target.remaining());
         } else {
@@ -70,7 +71,9 @@ final class StripeCodingTest implements ShardIo {
         return false;
     }
 
-    @Override
+    @Override public boolean isLocal(NodeAddress node) { return local.contains(node.getNodeId()); }
+
+@Override
     public Upload upload(NodeAddress node, ChunkId shard, int bytesMax) {
         WritableChunk file = store.create(shard, bytesMax);
         return new Upload() {
@@ -253,16 +256,24 @@ final class StripeCodingTest implements ShardIo {
     @Test
     void aMoveReadsOneShardAndARepairReadsOneChunk() {
         ChunkInfo chunk = encode(encode(replica(8 << 20), new ErasureShape(6, 3)), new ErasureShape(4, 2));
-        readBytes = 0;
+        remoteBytes = 0;
         assertEquals(1, write(chunk, chunk.getStripe(), IntStream.of(5)).getShardsCount());
-        assertEquals(2 << 20, readBytes);
-        readBytes = 0;
+        assertEquals(2 << 20, remoteBytes);
+        remoteBytes = 0;
         failing.putAll(Map.of(1, Errno.ENOENT, 2, Errno.ENOENT));
         assertEquals(2, write(chunk, chunk.getStripe(), IntStream.of(0, 1)).getShardsCount());
-        assertEquals(8 << 20, readBytes);
+        assertEquals(8 << 20, remoteBytes);
     }
 
-    @Test
+    @Test void localFilesAreReadFirst() { local.addAll(List.of(5, 6));
+ChunkInfo chunk = encode(replica(4 * BLOCK), new ErasureShape(4, 2));
+assertEquals(0, remoteBytes);
+
+failing.put(1, Errno.ENOENT);
+assertEquals(1, write(chunk, chunk.getStripe(), IntStream.of(0)).getShardsCount());
+assertEquals(2 * BLOCK, remoteBytes); }
+
+@Test
     void aShardIdentifiesItself() {
         Stripe stripe = encode(replica(2 * BLOCK), new ErasureShape(2, 1)).getStripe();
         ChunkId id = new ChunkId(stripe.getShards(1).getId());
