@@ -54,7 +54,7 @@ public record HostDisks(Path config, PrintWriter out) {
         boolean separate = port != null || !starts;
         if (!separate) {
             try (AdminClient admin = first.connect()) {
-GetStatusReply status = admin.statusFromLeader();
+                GetStatusReply status = admin.statusFromLeader();
                 requireSameSystem(disks, status.getSystemId());
                 separate = !supportsFurtherDisks(status);
             }

@@ -13,9 +13,9 @@ public interface ShardIo {
     boolean isSuspect(NodeAddress node);
 
     /** Whether a node is in this process, so that reading from it causes no network traffic. */
-boolean isLocal(NodeAddress node);
+    boolean isLocal(NodeAddress node);
 
-Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
+    Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
 
     /** A shard that is being written. Closing it before {@link #seal} discards it. */
     interface Upload extends AutoCloseable {

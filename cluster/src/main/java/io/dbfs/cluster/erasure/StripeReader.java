@@ -1,6 +1,5 @@
 package io.dbfs.cluster.erasure;
 
-import java.util.function.Predicate;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -127,14 +127,21 @@ public final class StripeReader {
 
     /** Prefers reachable nodes, then intact shards, then those that need no decoding, and then local ones. */
     private List<Shard> order(Set<Integer> wanted) {
-        Set<Integer> suspects = select(io::isSuspect); Set<Integer> local = select(io::isLocal);
+        Set<Integer> suspects = select(io::isSuspect);
+        Set<Integer> local = select(io::isLocal);
         return chunk.getStripe().getShardsList().stream()
                 .sorted(Comparator.<Shard, Boolean>comparing(
                                 shard -> shard.getUnreachable() || suspects.contains(shard.getNodeId()))
                         .thenComparing(Shard::getDamaged)
-                        .thenComparing(shard -> !wanted.contains(shard.getIndex())).thenComparing(shard -> !local.contains(shard.getNodeId())))
+                        .thenComparing(shard -> !wanted.contains(shard.getIndex()))
+                        .thenComparing(shard -> !local.contains(shard.getNodeId())))
                 .toList();
     }
 
-private Set<Integer> select(Predicate<NodeAddress> filter) { return nodes.values().stream().filter(filter).map(NodeAddress::getNodeId).collect(Collectors.toSet()); }
+    private Set<Integer> select(Predicate<NodeAddress> filter) {
+        return nodes.values().stream()
+                .filter(filter)
+                .map(NodeAddress::getNodeId)
+                .collect(Collectors.toSet());
+    }
 }

@@ -1,7 +1,5 @@
 package io.dbfs.cluster.erasure;
 
-import java.util.Comparator;
-import java.util.Set;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
@@ -14,9 +12,11 @@ import io.dbfs.proto.ShardLabel;
 import io.dbfs.proto.Stripe;
 import io.dbfs.rpc.bulk.BlockChecksums;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -102,9 +102,13 @@ public final class StripeWriter {
 
     private void readReplica(int offset, ByteBuffer target) {
         FsException last = new FsException(Errno.ENOENT, "no replica is known");
-        Set<NodeAddress> suspects = task.getSourcesList().stream().filter(io::isSuspect).collect(Collectors.toSet());
-List<NodeAddress> sources = task.getSourcesList().stream().sorted(Comparator.<NodeAddress, Boolean>comparing(suspects::contains).thenComparing(node -> !io.isLocal(node))).toList();
-for (NodeAddress node : sources) {
+        Set<NodeAddress> suspects =
+                task.getSourcesList().stream().filter(io::isSuspect).collect(Collectors.toSet());
+        List<NodeAddress> sources = task.getSourcesList().stream()
+                .sorted(Comparator.<NodeAddress, Boolean>comparing(suspects::contains)
+                        .thenComparing(node -> !io.isLocal(node)))
+                .toList();
+        for (NodeAddress node : sources) {
             try {
                 io.read(node, new ChunkId(chunk.getId()), offset, target.duplicate());
                 return;

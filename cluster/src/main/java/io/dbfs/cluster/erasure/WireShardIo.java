@@ -31,12 +31,14 @@ public final class WireShardIo implements ShardIo {
     private static final int REMEMBERED_MAX = 4096;
 
     private final WirePool pool;
-private final String ownAddress;
+    private final String ownAddress;
     private final Consumer<ReportBadReplicaRequest> leader;
     private final Set<NodeAddress> suspects = recent();
     private final Set<ChunkId> reported = recent();
 
-    public WireShardIo(WirePool pool, String ownAddress, Consumer<ReportBadReplicaRequest> leader) { this.pool = pool; this.ownAddress = ownAddress;
+    public WireShardIo(WirePool pool, String ownAddress, Consumer<ReportBadReplicaRequest> leader) {
+        this.pool = pool;
+        this.ownAddress = ownAddress;
         this.leader = leader;
     }
 
@@ -81,9 +83,12 @@ private final String ownAddress;
         return suspects.contains(node);
     }
 
-    @Override public boolean isLocal(NodeAddress node) { return node.getAddress().equals(ownAddress); }
+    @Override
+    public boolean isLocal(NodeAddress node) {
+        return node.getAddress().equals(ownAddress);
+    }
 
-@Override
+    @Override
     public Upload upload(NodeAddress node, ChunkId shard, int bytesMax) {
         return new WireUpload(ChunkWrite.begin(
                 pool,

@@ -138,7 +138,10 @@ final class NodeProcess implements AutoCloseable {
 
     private StripeAccess stripes(GroupCalls calls) {
         return new StripeAccess(
-                new WireShardIo(channels.wire(), address.api(), bad -> calls.callOnce(ContentsGrpc.getReportBadReplicaMethod(), bad)),
+                new WireShardIo(
+                        channels.wire(),
+                        address.api(),
+                        bad -> calls.callOnce(ContentsGrpc.getReportBadReplicaMethod(), bad)),
                 calls,
                 contact::mayHaveShards,
                 threads.packReads);

@@ -47,7 +47,7 @@ final class StripeCodingTest implements ShardIo {
     private final Map<Integer, Errno> failing = new HashMap<>();
     private final Set<Long> durable = new HashSet<>();
     private final Set<Integer> local = new HashSet<>();
-private byte[] data = {};
+    private byte[] data = {};
     private long nextId = 100;
     private long remoteBytes;
 
@@ -71,9 +71,12 @@ private byte[] data = {};
         return false;
     }
 
-    @Override public boolean isLocal(NodeAddress node) { return local.contains(node.getNodeId()); }
+    @Override
+    public boolean isLocal(NodeAddress node) {
+        return local.contains(node.getNodeId());
+    }
 
-@Override
+    @Override
     public Upload upload(NodeAddress node, ChunkId shard, int bytesMax) {
         WritableChunk file = store.create(shard, bytesMax);
         return new Upload() {
@@ -265,15 +268,18 @@ private byte[] data = {};
         assertEquals(8 << 20, remoteBytes);
     }
 
-    @Test void localFilesAreReadFirst() { local.addAll(List.of(5, 6));
-ChunkInfo chunk = encode(replica(4 * BLOCK), new ErasureShape(4, 2));
-assertEquals(0, remoteBytes);
+    @Test
+    void localFilesAreReadFirst() {
+        local.addAll(List.of(5, 6));
+        ChunkInfo chunk = encode(replica(4 * BLOCK), new ErasureShape(4, 2));
+        assertEquals(0, remoteBytes);
 
-failing.put(1, Errno.ENOENT);
-assertEquals(1, write(chunk, chunk.getStripe(), IntStream.of(0)).getShardsCount());
-assertEquals(2 * BLOCK, remoteBytes); }
+        failing.put(1, Errno.ENOENT);
+        assertEquals(1, write(chunk, chunk.getStripe(), IntStream.of(0)).getShardsCount());
+        assertEquals(2 * BLOCK, remoteBytes);
+    }
 
-@Test
+    @Test
     void aShardIdentifiesItself() {
         Stripe stripe = encode(replica(2 * BLOCK), new ErasureShape(2, 1)).getStripe();
         ChunkId id = new ChunkId(stripe.getShards(1).getId());

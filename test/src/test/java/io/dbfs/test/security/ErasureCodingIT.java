@@ -138,6 +138,16 @@ final class ErasureCodingIT {
     }
 
     @Test
+    void aQuotaCountsTheSizeOfAnEncodedFile() {
+        first.dbfs("quota set /cold --bytes 20M");
+        encode();
+        first.await("quota list", list -> list.contains("16.0 MiB"));
+        first.onMount("dd if=/dev/urandom of=cold/more bs=1M count=2 conv=fsync status=none; rm cold/file");
+        first.await("quota list", list -> list.contains(" 2.0 MiB"));
+        first.dbfs("quota remove /cold");
+    }
+
+    @Test
     void aFileIsReadWhileAHostIsDown() throws IOException {
         encode();
         assertTrue(first.dbfs("whatif --lose b-disk1,c-disk2").contains("no file is lost"));
