@@ -1,6 +1,8 @@
 package io.dbfs.cluster.erasure;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.dbfs.cluster.chunk.LocalReads;
+import io.dbfs.cluster.chunk.ServedDisks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -32,14 +34,16 @@ public final class WireShardIo implements ShardIo {
 
     private final WirePool pool;
     private final String ownAddress;
+    private final LocalReads local;
     private final Consumer<ReportBadReplicaRequest> leader;
     private final Set<NodeAddress> suspects = recent();
     private final Set<ChunkId> reported = recent();
 
-    public WireShardIo(WirePool pool, String ownAddress, Consumer<ReportBadReplicaRequest> leader) {
+    public WireShardIo(WirePool pool, String ownAddress, ServedDisks disks, Consumer<ReportBadReplicaRequest> leader) {
         this.pool = pool;
         this.ownAddress = ownAddress;
         this.leader = leader;
+        local = new LocalReads(disks);
     }
 
     private static <T> Set<T> recent() {
@@ -54,8 +58,12 @@ public final class WireShardIo implements ShardIo {
     @Override
     public void read(NodeAddress node, ChunkId file, int offset, ByteBuffer target) {
         try {
-            new ChunkRead(pool, new NodeId(node.getNodeId()), node.getAddress(), READ_TIMEOUT)
-                    .read(file, offset, target);
+            if (isLocal(node)) {
+                local.read(node.getNodeId(), file, offset, target, READ_TIMEOUT);
+            } else {
+                new ChunkRead(pool, new NodeId(node.getNodeId()), node.getAddress(), READ_TIMEOUT)
+                        .read(file, offset, target);
+            }
         } catch (FsException failure) {
             if (!StripeReader.isPermanent(failure)) {
                 suspects.add(node);

@@ -114,7 +114,7 @@ final class NodeProcess implements AutoCloseable {
         locators.add(supernodes.locatorOf(parts.self().cluster()));
         locators.add(contact::nextVoter);
         GroupCalls calls = ApiLocator.calls(channels, locators);
-        StripeAccess stripes = stripes(calls);
+        StripeAccess stripes = stripes(calls, served);
         served.serve(stripes);
         SharedParts shared = new SharedParts(
                 parts.self(),
@@ -136,11 +136,12 @@ final class NodeProcess implements AutoCloseable {
         NodeThreads.everySecond(threads.disks, REPORT, this::reportDisks);
     }
 
-    private StripeAccess stripes(GroupCalls calls) {
+    private StripeAccess stripes(GroupCalls calls, ServedDisks served) {
         return new StripeAccess(
                 new WireShardIo(
                         channels.wire(),
                         address.api(),
+                        served,
                         bad -> calls.callOnce(ContentsGrpc.getReportBadReplicaMethod(), bad)),
                 calls,
                 contact::mayHaveShards,

@@ -15,6 +15,7 @@ import io.dbfs.proto.CopyTask;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.KeepLayouts;
+import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.Shard;
 import io.dbfs.proto.TaskKind;
 import io.dbfs.proto.WaitingTasks;
@@ -53,8 +54,8 @@ public final class ErasurePlanner {
     /** Bounded by the nodes' workers. */
     private final Map<ChunkId, Assigned> assigned = new HashMap<>();
 
-    /** A step, which is valid while the chunk has this record. */
-    private record Ready(ChunkRecord record, ErasureStep.Write step) {}
+    /** A step, which is valid while the chunk has this record, and the nodes to which it is offered. */
+    private record Ready(ChunkRecord record, ErasureStep.Write step, List<Integer> workers) {}
 
     private record Assigned(int node, long deadlineNanos) {}
 
@@ -122,7 +123,7 @@ public final class ErasurePlanner {
                 if (!backoff.isDue(WorkBackoff.Work.copy(chunk))) {
                     return Need.SPACE;
                 }
-                found.put(chunk, new Ready(record, write));
+                found.put(chunk, new Ready(record, write, nearest(write.workers(), record)));
             } else if (step instanceof ErasureStep.Keep keep && kept.getLayoutsCount() < KEPT_MAX) {
                 kept.addLayoutsBuilder()
                         .setChunkId(chunk.value())
@@ -130,6 +131,18 @@ public final class ErasurePlanner {
             }
             return Need.MOVE;
         }
+    }
+
+    /** Prefers the workers whose process has a replica, because they read it without the network. */
+    private List<Integer> nearest(List<Integer> workers, ChunkRecord record) {
+        List<String> holders = nodes.addresses(record.getReplicasList()).stream()
+                .map(NodeAddress::getAddress)
+                .toList();
+        List<Integer> near = nodes.addresses(workers).stream()
+                .filter(worker -> holders.contains(worker.getAddress()))
+                .map(NodeAddress::getNodeId)
+                .toList();
+        return near.isEmpty() ? workers : near;
     }
 
     private synchronized Set<ChunkId> running() {
@@ -155,7 +168,7 @@ public final class ErasurePlanner {
             Map.Entry<ChunkId, Ready> next = waiting.next();
             ChunkId chunk = next.getKey();
             ErasureStep.Write step = next.getValue().step();
-            if (step.workers().contains(node)
+            if (next.getValue().workers().contains(node)
                     && !assigned.containsKey(chunk)
                     && (step.kind() == TaskKind.TASK_REPAIR || tasks.size() < idle - CopyPlanner.WORKERS_RESERVED)) {
                 Optional<ChunkRecord> record = view.chunk(chunk)

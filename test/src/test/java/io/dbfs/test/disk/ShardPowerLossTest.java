@@ -69,7 +69,7 @@ final class ShardPowerLossTest {
                         .setNodeId(1)
                         .setAddress("127.0.0.1:" + server.port())
                         .build();
-                ShardIo io = new WireShardIo(channels.wire(), node.getAddress(), bad -> {
+                ShardIo io = new WireShardIo(channels.wire(), node.getAddress(), disks, bad -> {
                     throw new AssertionError("bad source: " + bad);
                 });
                 CopyTask.Builder task = CopyTask.newBuilder()
