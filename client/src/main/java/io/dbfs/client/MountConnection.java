@@ -146,6 +146,12 @@ final class MountConnection implements AutoCloseable {
         ChunkId chunk = placement.chunk();
         if (missing) {
             LOG.debug("chunk {} of cluster {} is not on node {}", chunk, cluster, node);
+        } else if (placement.layout().isEncoded()) {
+            LOG.warn(
+                    "chunk {} of cluster {} cannot be read or rebuilt by node {}; asking another node",
+                    chunk,
+                    cluster,
+                    node);
         } else {
             LOG.warn(
                     "chunk {} of cluster {} is damaged on node {}; reading another replica, from which it will be repaired",

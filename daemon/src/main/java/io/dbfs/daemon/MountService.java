@@ -12,6 +12,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.config.Quantities;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
@@ -284,7 +285,7 @@ public final class MountService {
                         "{}: not all nodes have reported to the supernode within {}; df shows less than the actual"
                                 + " capacity",
                         plan.mountPoint(),
-                        STATISTICS_TIMEOUT);
+                        Quantities.text(STATISTICS_TIMEOUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.NodeJson;
 import io.dbfs.admin.node.NodePromotion;
 import io.dbfs.admin.node.NodeText;
+import io.dbfs.admin.tree.ErasureForecast;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
@@ -14,6 +15,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.Terminal;
 import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.cli.storage.LossText;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
@@ -209,6 +211,12 @@ final class NodeCommand extends BaseCommand {
                 out().println("node " + node.name() + " is " + NodeText.state(nodes.current(node))
                         + " (to follow it: dbfs node list; to undo it: dbfs node undrain " + node.name() + ")");
             }
+        }
+        ClusterStatus cluster = selected.get(0).cluster();
+        for (ErasureShape shape : ErasureForecast.unplaceable(cluster, () -> nodes.in(cluster))) {
+            err().println(
+                            "warning: the remaining disks cannot hold the shape " + shape
+                                    + ", so its data is converted to replicas, which may take more space and survive fewer failures; to stop this, add a disk or cancel the drain");
         }
         if (wait) {
             for (ClusterNode node : selected) {

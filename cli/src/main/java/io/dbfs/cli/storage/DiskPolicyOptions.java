@@ -110,8 +110,9 @@ class DiskPolicyOptions {
         int disks = ErasureShape.of(next).map(ErasureShape::parity).orElse(replicas - 1);
         if (disks < present.getParityShards()) {
             confirmation.require(
-                    "this lowers the disk failures that encoded data survives from " + present.getParityShards()
-                            + " to " + disks,
+                    "the data survives " + present.getParityShards()
+                            + (present.getParityShards() == 1 ? " disk failure" : " disk failures")
+                            + " now, but would survive " + (disks == 0 ? "none" : "only " + disks),
                     err);
         }
     }

@@ -17,6 +17,7 @@ import io.dbfs.cli.monitor.LostText;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class ScrubCommand extends BaseCommand {
         FileChunks file = system.admin().replicas().chunks(named);
         List<CopyCheck> checks = system.admin().replicas().verify(file);
         output.print(checks, (unused, out) -> print(named, file, checks, out));
-        requireGood(named, checks);
+        requireGood(named, file, checks);
     }
 
     private static void print(String path, FileChunks file, List<CopyCheck> checks, PrintWriter out) {
@@ -74,8 +75,13 @@ final class ScrubCommand extends BaseCommand {
         checks.forEach(check -> out.println("  " + ScrubText.text(check)));
     }
 
-    private static void requireGood(String path, List<CopyCheck> checks) {
-        int bad = checks.stream().mapToInt(CopyCheck::bad).sum();
+    private static void requireGood(String path, FileChunks file, List<CopyCheck> checks) {
+        long bad = checks.stream().mapToInt(CopyCheck::bad).sum() + file.absentShards();
+        if (bad > 0 && file.chunks().stream().anyMatch(ChunkInfo::hasStripe)) {
+            throw CommandFailure.failed(
+                    Quoting.name(path) + ": " + bad + (bad == 1 ? " shard or replica is" : " shards or replicas are")
+                            + " damaged or missing; repair is automatic if enough are intact, which dbfs why shows");
+        }
         if (bad > 0) {
             throw CommandFailure.failed(Quoting.name(path) + ": " + bad + (bad == 1 ? " replica is" : " replicas are")
                     + " damaged or missing, and will be repaired from the other replicas; run the command again to"

@@ -64,6 +64,10 @@ final class WhatIfCommand extends BaseCommand {
                         ? "  available: the cluster keeps its quorum"
                         : "  unavailable: no file can be read until the cluster has a quorum again");
         LossText.lostFiles(report).forEach(out::println);
+        if (report.chunksAlreadyLost() > 0) {
+            out.println("  chunks that are already unreadable: " + report.chunksAlreadyLost()
+                    + " (see: dbfs status --lost)");
+        }
         if (report.mirror() != null && report.isHarmful()) {
             out.println("  its mirror " + report.mirror()
                     + (report.mirrorLagFiles() == 0

@@ -23,7 +23,10 @@ public final class WantedShape {
             return Optional.of(ErasureShape.of(chunk.getStripes(0)));
         }
         boolean awaitsCompaction = chunk.getWasteRank() != 0 && chunk.getStripesCount() == 0;
-        long ageSeconds = now.getEpochSecond() - chunk.getCreatedSeconds();
+        // Raising the age of a policy must not decode the data that has passed the earlier one.
+        long ageSeconds = chunk.getReplicasCount() == 0 && chunk.getStripesCount() > 0
+                ? Long.MAX_VALUE
+                : now.getEpochSecond() - chunk.getCreatedSeconds();
         List<ErasurePolicy> policies = policies(cluster, chunk);
         if (awaitsCompaction
                 || policies.stream()

@@ -31,6 +31,10 @@ record ErasureRules(
     ErasureStep next(ChunkId chunk, ChunkRecord record) {
         Optional<ErasureShape> wanted = WantedShape.of(cluster, record, now);
         if (record.getStripesCount() == 0) {
+            if (cluster.getFilesReclassifying() > 0) {
+                // The record may not show the new policy of its file yet.
+                return Idle.WAITING;
+            }
             return wanted.map(shape -> targets.fits(shape) ? towardShape(chunk, record, shape) : Idle.BLOCKED)
                     .orElse(Idle.DONE);
         }

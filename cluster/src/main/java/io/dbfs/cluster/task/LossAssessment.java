@@ -3,14 +3,20 @@ package io.dbfs.cluster.task;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.DiskTopology;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.LossPosition;
+import io.dbfs.proto.NodeState;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -23,6 +29,8 @@ public final class LossAssessment {
     private final List<Integer> lost;
     private final IntPredicate alive;
     private final AssessLossReply.Builder reply = AssessLossReply.newBuilder();
+    private final DiskTopology remaining;
+    private final Map<ErasureShape, Boolean> fitting = new HashMap<>();
     private int visits;
     private long lastCopies;
     private long bytesToCopy;
@@ -32,6 +40,13 @@ public final class LossAssessment {
         this.view = view;
         this.lost = lost;
         this.alive = alive;
+        remaining = new DiskTopology(view.nodes().stream()
+                .filter(node -> node.getState() == NodeState.ACTIVE
+                        && !node.getDisk().getMetadataOnly()
+                        && !lost.contains(node.getNodeId()))
+                .map(FailureDomain::of)
+                .map(domain -> new DiskTopology.Disk(domain.zone(), domain.host()))
+                .toList());
     }
 
     /**
@@ -89,7 +104,8 @@ public final class LossAssessment {
     }
 
     private void assess(ChunkId chunk, ChunkRecord record) {
-        int left = Redundancy.fatalDisks(record, alive.and(node -> !lost.contains(node)));
+        IntPredicate remains = alive.and(node -> !lost.contains(node));
+        int left = Redundancy.fatalDisks(record, remains);
         if (Redundancy.fatalDisks(record, alive) == left) {
             // The chunk does not depend on these nodes, or is already unreadable.
             return;
@@ -99,6 +115,15 @@ public final class LossAssessment {
             return;
         }
         lastCopies += left == 1 ? 1 : 0;
+        long replicas = record.getCounted().getState().getTargetReplicas();
+        if (replicas > 1
+                && record.getStripesList().stream()
+                        .map(ErasureShape::of)
+                        .noneMatch(shape -> fitting.computeIfAbsent(shape, remaining::fits))) {
+            bytesToCopy += replicas * record.getLength();
+            reply.setReleasedBytes(reply.getReleasedBytes() + Redundancy.storedBytes(record, remains));
+            return;
+        }
         bytesToCopy += Redundancy.storedBytes(
                 record,
                 alive.and(

@@ -6,6 +6,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;
+import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.ChunkInfo;
@@ -118,5 +119,17 @@ public final class Machine {
 
     public static Optional<Errno> errno(Refusal refusal) {
         return Errno.ofCode(refusal.getErrno());
+    }
+
+    /** Returns the size of all keys and values. */
+    public long storedBytes() {
+        long[] bytes = {0};
+        try (StateView view = store.view(KvStore.NEWEST)) {
+            view.scan(new byte[0], new byte[0], (key, value) -> {
+                bytes[0] += key.length + value.length;
+                return true;
+            });
+        }
+        return bytes[0];
     }
 }

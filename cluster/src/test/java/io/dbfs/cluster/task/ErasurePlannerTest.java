@@ -7,9 +7,11 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
 import io.dbfs.proto.CheckChunksRequest;
+import io.dbfs.proto.ClassParts;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.DiskPolicy;
@@ -17,8 +19,11 @@ import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.KeepLayouts;
 import io.dbfs.proto.ListLostRequest;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.Reclassify;
+import io.dbfs.proto.SetFileClassesRequest;
 import io.dbfs.proto.Shard;
 import io.dbfs.proto.ShardLabel;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.testing.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,9 +239,64 @@ final class ErasurePlannerTest {
         ErasureCluster cluster = encoded(3, "4+2");
         Function<List<Integer>, AssessLossReply> losing = lost -> cluster.read(view -> LossAssessment.page(
                 view, AssessLossRequest.newBuilder().addAllNodes(lost).build(), node -> true));
-        assertEquals(ErasureCluster.LENGTH / 4, losing.apply(List.of(1)).getBytesToCopy());
+        assertEquals(2 * ErasureCluster.LENGTH, losing.apply(List.of(1)).getBytesToCopy(), "the shape no longer fits");
+        assertEquals(ErasureCluster.LENGTH * 5 / 4, losing.apply(List.of(1)).getReleasedBytes());
         assertEquals(1, losing.apply(List.of(1, 4)).getLastCopies());
         assertEquals(1, losing.apply(List.of(1, 4, 5)).getLostCount());
+    }
+
+    @Test
+    void whatifCountsOnlyTheLostShardIfThereIsASpareDisk() {
+        ErasureCluster cluster = encoded(4, "4+2");
+        AssessLossRequest request =
+                AssessLossRequest.newBuilder().addNodes(holders(cluster).get(0)).build();
+        assertEquals(
+                ErasureCluster.LENGTH / 4,
+                cluster.read(view -> LossAssessment.page(view, request, node -> true))
+                        .getBytesToCopy());
+    }
+
+    @Test
+    void aHigherAgeAppliesOnlyToDataThatIsNotEncodedYet() {
+        ErasureCluster cluster = encoded(3, "4+2");
+        cluster.run(ContentsCommand.newBuilder()
+                .setSetErasurePolicy(new ErasureShape(4, 2).after(86_400))
+                .build());
+        cluster.write(FILE + 1);
+        cluster.runFor(30);
+        assertStored(cluster, 2, 6);
+    }
+
+    @Test
+    void theDefaultDoesNotApplyToAFileWhosePolicyIsBeingChanged() {
+        ErasureCluster cluster = encoded(3, "off");
+        cluster.run(ContentsCommand.newBuilder()
+                .setSetFileClasses(SetFileClassesRequest.newBuilder()
+                        .addInodes(FILE)
+                        .setParts(ClassParts.PART_ERASURE)
+                        .setStorageClass(StorageClass.newBuilder().setErasure(new ErasureShape(4, 2).after(1))))
+                .build());
+        cluster.setPolicy("2+1");
+        cluster.runFor(30);
+        assertStored(cluster, 2, 0);
+        cluster.run(ContentsCommand.newBuilder()
+                .setReclassify(Reclassify.getDefaultInstance())
+                .build());
+        cluster.runFor(30);
+        assertStored(cluster, 0, 6);
+    }
+
+    /** These figures are in docs/performance.md. */
+    @ParameterizedTest
+    @CsvSource({"off,1", "4+2,1"})
+    void theMetadataOfAChunkIsBounded(String shape, int bytesMax) {
+        ErasureCluster cluster = encoded(3, shape);
+        long before = cluster.machine.storedBytes();
+        LongStream.rangeClosed(1, 100).forEach(file -> cluster.write(FILE + file));
+        cluster.runFor(100);
+        assertEquals(shape.equals("off") ? 0 : 606, cluster.shards.size());
+        long bytes = (cluster.machine.storedBytes() - before) / 100;
+        assertTrue(bytes <= bytesMax, bytes + " bytes for a file of one chunk");
     }
 
     /** Any step may be delayed or never happen, as after a crash. */

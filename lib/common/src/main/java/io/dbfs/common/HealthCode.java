@@ -15,7 +15,7 @@ public enum HealthCode {
             Severity.SEVERITY_ERROR,
             Duration.ZERO,
             "chunks have no readable replica",
-            "restart the dead nodes; list the affected files with: dbfs status --lost"),
+            "restart any dead nodes; list the affected files with: dbfs status --lost"),
     CHUNKS_UNDER_REPLICATED(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),

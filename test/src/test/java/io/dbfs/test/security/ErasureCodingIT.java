@@ -173,17 +173,23 @@ final class ErasureCodingIT {
         awaitEncoded();
         first.dbfs("fsck");
         damage(first, "one two");
-        damage(hosts.get(1), "two");
+        hosts.get(1).run("find two" + SHARDS + " -exec truncate -s 0 {} \\; -delete");
+        assertEquals(1, first.network().tryDbfs("scrub", "/cold/file").status());
         first.onMount("! cat cold/file 2>/tmp/error >/dev/null; grep -q 'Input/output error' /tmp/error");
         first.await("status --lost", lost -> lost.contains("/cold/file"));
         first.await("fsck", report -> report.contains("/cold/file"));
+        first.await("whatif --lose c-disk1", forecast -> forecast.contains("already unreadable: 2"));
+        String scrub = first.network().tryDbfs("scrub", "/cold/file").err();
+        assertTrue(scrub.contains("6 shards or replicas are damaged or missing"), scrub);
     }
 
     @Test
     void aDrainWithoutASpareDiskFallsBackToReplicas() {
         encode();
-        first.dbfs("node drain b-disk2 --wait");
+        DbfsCommand.Result drain = first.network().tryDbfs("node drain b-disk2 --wait".split(" "));
         try {
+            assertEquals(0, drain.status(), drain.err());
+            assertTrue(drain.err().contains("cannot hold the shape 4+2"), drain.err());
             first.await("status", status -> !status.contains("Encoded as"));
             verify("/cold/file");
         } finally {

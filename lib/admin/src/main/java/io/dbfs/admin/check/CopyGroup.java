@@ -50,7 +50,8 @@ public record CopyGroup(
      */
     public record Shards(String shape, int needed, List<String> hosts) {
         public String survival() {
-            return EncodedView.survival(hosts.size() - needed, DiskTopology.fatalFailures(hosts, needed) - 1);
+            return hosts.size() + " shards are readable, and " + needed + " are needed; "
+                    + EncodedView.survival(hosts.size() - needed, DiskTopology.fatalFailures(hosts, needed) - 1);
         }
     }
 

@@ -3,6 +3,7 @@ package io.dbfs.admin.check;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.StorageClasses;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ChunkInfo;
@@ -130,5 +131,18 @@ public record FileChunks(
                                 .setNodeId(node)
                                 .build())
                         .toList();
+    }
+
+    /** Returns the number of shards that no node has. */
+    public long absentShards() {
+        return chunks.stream()
+                .filter(ChunkInfo::hasStripe)
+                .map(ChunkInfo::getStripe)
+                .mapToLong(stripe -> ErasureShape.of(stripe).shards()
+                        - stripe.getShardsList().stream()
+                                .map(Shard::getIndex)
+                                .distinct()
+                                .count())
+                .sum();
     }
 }

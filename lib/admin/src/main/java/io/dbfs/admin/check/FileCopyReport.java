@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskClasses the class of each node that stores chunks, by the node's name
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
+ * @param deadVoters the same for those of them that are dead
  * @param nodes the host of each node of the cluster, by the node's name
  * @param zones the zone of each host, of those in a named one
  * @param groups sorted by number of hosts, the most vulnerable first
@@ -36,6 +38,7 @@ public record FileCopyReport(
         Map<String, String> diskClasses,
         long inlineBytes,
         List<String> voters,
+        List<String> deadVoters,
         Map<String, String> nodes,
         Map<String, String> zones,
         List<CopyGroup> groups,
@@ -60,6 +63,7 @@ public record FileCopyReport(
                 diskClasses,
                 inlineBytes,
                 voters,
+                deadVoters,
                 nodes,
                 zones,
                 groups,
@@ -88,11 +92,12 @@ public record FileCopyReport(
 
     /** The cluster needs a majority of its voters. */
     private int toleratedByMetadata() {
-        List<Long> perHost =
-                voters.stream().collect(Collectors.groupingBy(host -> host, Collectors.counting())).values().stream()
-                        .sorted(Comparator.reverseOrder())
-                        .toList();
-        long spare = (voters.size() - 1L) / 2;
+        List<Long> perHost = voters.stream()
+                .distinct()
+                .map(host -> runningVoters(host::equals))
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        long spare = spareVoters();
         int hosts = 0;
         while (hosts < perHost.size() && perHost.get(hosts) <= spare) {
             spare -= perHost.get(hosts);
@@ -101,12 +106,21 @@ public record FileCopyReport(
         return hosts;
     }
 
+    private long runningVoters(Predicate<String> hosts) {
+        return voters.stream().filter(hosts).count()
+                - deadVoters.stream().filter(hosts).count();
+    }
+
+    private long spareVoters() {
+        return (voters.size() - 1L) / 2 - deadVoters.size();
+    }
+
     /** The named zones whose loss would make a part of the file unreadable, sorted. */
     List<String> fatalZones() {
         return zones.values().stream()
                 .distinct()
                 .filter(zone -> groups.stream().anyMatch(group -> group.isLostWith(host -> isIn(zone, host)))
-                        || voters.stream().filter(host -> isIn(zone, host)).count() > (voters.size() - 1) / 2)
+                        || runningVoters(host -> isIn(zone, host)) > spareVoters())
                 .sorted()
                 .toList();
     }
@@ -124,7 +138,7 @@ public record FileCopyReport(
     public String verdict() {
         int tolerated = toleratedHosts();
         if (tolerated < 0) {
-            return "part of the file is unreadable: start the dead nodes, or restore the file from a copy outside DBFS";
+            return "part of the file is unreadable: start any dead nodes, or restore the file from a copy outside DBFS";
         }
         String losses = fatalLosses().stream()
                 .filter(hosts -> hosts.size() == tolerated + 1)
@@ -132,7 +146,11 @@ public record FileCopyReport(
                 .map(hosts -> String.join(" and ", hosts))
                 .collect(Collectors.joining("; "));
         return (tolerated == 0 ? "cannot tolerate a host failure" : "survives the loss of any " + hosts(tolerated))
-                + (losses.isEmpty() ? "" : "; unreadable if these hosts fail: " + losses)
+                + (losses.isEmpty()
+                        ? "; the limit is the quorum of the cluster"
+                        : "; unreadable if these hosts fail"
+                                + (groups.stream().anyMatch(group -> group.shards() != null) ? ", for example: " : ": ")
+                                + losses)
                 + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()));
     }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Asks the supernode, a file's cluster and its nodes where the file is. */
@@ -62,12 +63,8 @@ record FileLocator(SystemAccess system) {
                                 NodeRecord::getName,
                                 node -> DiskClasses.text(node.getDisk().getDiskClass()))),
                 file.inlineBytes(),
-                nodes.values().stream()
-                        .map(NodeScrub::node)
-                        .filter(ListedNode::getVotes)
-                        .map(ListedNode::getHost)
-                        .sorted()
-                        .toList(),
+                voters(nodes.values(), node -> true),
+                voters(nodes.values(), node -> node.getHealth() == Health.DEAD),
                 hosts(nodes.values()),
                 zones(nodes.values()),
                 List.copyOf(groups.values()),
@@ -92,6 +89,15 @@ record FileLocator(SystemAccess system) {
         } catch (CommandFailure unavailable) {
             return new MirroredCopy(mirror.getName(), null);
         }
+    }
+
+    private static List<String> voters(Collection<NodeScrub> nodes, Predicate<ListedNode> filter) {
+        return nodes.stream()
+                .map(NodeScrub::node)
+                .filter(filter.and(ListedNode::getVotes))
+                .map(ListedNode::getHost)
+                .sorted()
+                .toList();
     }
 
     private static Map<String, String> hosts(Collection<NodeScrub> nodes) {

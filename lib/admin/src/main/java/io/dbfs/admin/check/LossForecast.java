@@ -142,6 +142,9 @@ record LossForecast(SystemAccess system, Progress progress) {
         Set<Long> inodes = new LinkedHashSet<>();
         long lastCopies = 0;
         long bytesToCopy = 0;
+        long freeBytes = others.stream()
+                .mapToLong(node -> node.listed().getUsableFreeBytes())
+                .sum();
         AssessLossRequest.Builder request = AssessLossRequest.newBuilder().setForGood(forGood);
         lost.forEach(node -> request.addNodes(node.listed().getRecord().getNodeId()));
         AssessLossReply page;
@@ -153,6 +156,7 @@ record LossForecast(SystemAccess system, Progress progress) {
                 page.getLostList().stream().map(LostChunk::getInodesList).forEach(inodes::addAll);
                 lastCopies += page.getLastCopies();
                 bytesToCopy += page.getBytesToCopy();
+                freeBytes += page.getReleasedBytes();
                 step.add(page.getSeenBytes());
                 request.setAfter(page.getNext());
             } while (page.hasNext() && inodes.size() <= LossReport.FILES_MAX);
@@ -165,11 +169,10 @@ record LossForecast(SystemAccess system, Progress progress) {
                 paths(inodes.stream().limit(LossReport.FILES_MAX).toList()),
                 inodes.size() > LossReport.FILES_MAX,
                 losesMetadata ? cluster.getFigures().getFiles() : 0,
+                cluster.getFigures().getChunksLost(),
                 lastCopies,
                 bytesToCopy,
-                others.stream()
-                        .mapToLong(node -> node.listed().getUsableFreeBytes())
-                        .sum(),
+                freeBytes,
                 mirror.map(ClusterStatus::getName).orElse(null),
                 mirror.map(other -> other.getPair().getLag().getFiles()).orElse(0L),
                 supernodeKeepsQuorum);

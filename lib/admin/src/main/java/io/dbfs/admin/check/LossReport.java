@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param moreFiles there are more such files
  * @param allFiles how many files the cluster has if no replica of its metadata is left: all are lost, also those whose contents
  *     are in the metadata; otherwise 0
+ * @param chunksAlreadyLost chunks that are unreadable now, which the other fields do not count
  * @param lastCopies chunks with one copy left
  * @param bytesToCopy that would have to be copied to restore the replica count
- * @param freeBytes that the other nodes have room for
+ * @param freeBytes that the other nodes have room for, including the space of shards that replicas would replace
  * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
  * @param mirrorLagFiles the files whose latest changes that mirror lacks
  * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
@@ -28,6 +29,7 @@ public record LossReport(
         List<String> lostFiles,
         boolean moreFiles,
         long allFiles,
+        long chunksAlreadyLost,
         long lastCopies,
         long bytesToCopy,
         long freeBytes,

@@ -63,13 +63,13 @@ public record EncodedView(
     /** Describes how many further failures encoded data survives. */
     public static String survival(int disks, int hosts) {
         if (disks < 0) {
-            return "too few shards are on disks in service";
+            return "too few shards are intact and in service";
         }
         return disks == 0 ? "survives no further failure" : "survives the loss of " + failures(disks, hosts);
     }
 
     static String failures(int disks, int hosts) {
-        return any(disks, "disk") + (hosts == 0 ? ", but not of every host" : " or " + any(hosts, "host"));
+        return any(disks, "disk") + (hosts == 0 ? ", but may not survive that of a host" : " or " + any(hosts, "host"));
     }
 
     private static String any(int count, String noun) {

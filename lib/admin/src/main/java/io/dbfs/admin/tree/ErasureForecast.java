@@ -9,17 +9,14 @@ import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** What a shape achieves in a cluster. */
 public record ErasureForecast(ClusterStatus cluster, ErasureShape shape, DiskTopology topology) {
     /** Fails if the cluster cannot place the shape safely, and names the shapes that it can. */
     static ErasureForecast of(ClusterStatus cluster, ErasureShape shape, List<ListedNode> nodes) {
-        DiskTopology topology = new DiskTopology(nodes.stream()
-                .filter(node -> node.getRecord().getState() == NodeState.ACTIVE
-                        && !node.getRecord().getDisk().getMetadataOnly())
-                .map(node -> new DiskTopology.Disk(node.getRecord().getZone().toLowerCase(Locale.ROOT), node.getHost()))
-                .toList());
+        DiskTopology topology = topology(nodes);
         if (!topology.fits(shape)) {
             String possible = topology.widestShapes().stream()
                     .map(widest -> widest.data() == 2
@@ -34,6 +31,24 @@ public record ErasureForecast(ClusterStatus cluster, ErasureShape shape, DiskTop
                             : "add hosts or disks, or use one of: " + possible));
         }
         return new ErasureForecast(cluster, shape, topology);
+    }
+
+    private static DiskTopology topology(List<ListedNode> nodes) {
+        return new DiskTopology(nodes.stream()
+                .filter(node -> node.getRecord().getState() == NodeState.ACTIVE
+                        && !node.getRecord().getDisk().getMetadataOnly())
+                .map(node -> new DiskTopology.Disk(node.getRecord().getZone().toLowerCase(Locale.ROOT), node.getHost()))
+                .toList());
+    }
+
+    /** Returns the shapes of a cluster's data that its disks in service cannot hold. */
+    public static List<ErasureShape> unplaceable(ClusterStatus cluster, Supplier<List<ListedNode>> nodes) {
+        return cluster.getFigures().getEncodedList().stream()
+                .map(group -> new ErasureShape(
+                        group.getState().getDataShards(), group.getState().getParityShards()))
+                .distinct()
+                .filter(shape -> !topology(nodes.get()).fits(shape))
+                .toList();
     }
 
     private int orDefault(int replicas) {
@@ -57,11 +72,11 @@ public record ErasureForecast(ClusterStatus cluster, ErasureShape shape, DiskTop
         double saved = before - shape.overhead();
         return String.format(
                         Locale.ROOT,
-                        "it stores %.2f times the data instead of %d, which %s %.0f %%",
+                        "it stores %.2f times the data, which %s %.0f %% compared with %s",
                         shape.overhead(),
-                        before,
                         saved < 0 ? "adds" : "saves",
-                        100 * Math.abs(saved) / before)
+                        100 * Math.abs(saved) / before,
+                        before == 1 ? "one replica" : before + " replicas")
                 + (bytes == 0
                         ? ""
                         : " (up to " + Quantities.describeBytes((long) (bytes * Math.abs(saved)))

@@ -1,6 +1,7 @@
 package io.dbfs.admin.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,10 @@ class FileCopyReportTest {
     }
 
     private static FileCopyReport report(String voters, CopyGroup... groups) {
+        return report(voters, List.of(), groups);
+    }
+
+    private static FileCopyReport report(String voters, List<String> dead, CopyGroup... groups) {
         return new FileCopyReport(
                 "/a",
                 5,
@@ -25,6 +30,7 @@ class FileCopyReportTest {
                 Map.of(),
                 0,
                 List.of(voters.split("")),
+                dead,
                 Map.of("n1", "a", "n5", "e"),
                 ZONES,
                 List.of(groups),
@@ -84,5 +90,14 @@ class FileCopyReportTest {
         assertEquals(0, report("abcde", shardsOn("abbcc")).toleratedHosts());
         assertEquals(-1, report("abcde", shardsOn("abc")).toleratedHosts());
         assertEquals(List.of("x"), report("acd", shardsOn("aabbcc")).fatalZones());
+    }
+
+    @Test
+    void deadVotersLowerTheTolerance() {
+        FileCopyReport report = report("acd", List.of("d"), on("a", "c"));
+        assertEquals(0, report.toleratedHosts());
+        assertEquals(List.of("x", "y"), report.fatalZones());
+        assertTrue(report.verdict().contains("quorum"), report.verdict());
+        assertEquals(1, report("abcde", List.of("e")).toleratedHosts());
     }
 }
