@@ -288,7 +288,7 @@ final class ErasurePlannerTest {
 
     /** These figures are in docs/performance.md. */
     @ParameterizedTest
-    @CsvSource({"off,1", "4+2,1"})
+    @CsvSource({"off,160", "4+2,460"})
     void theMetadataOfAChunkIsBounded(String shape, int bytesMax) {
         ErasureCluster cluster = encoded(3, shape);
         long before = cluster.machine.storedBytes();

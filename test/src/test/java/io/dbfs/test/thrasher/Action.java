@@ -26,7 +26,9 @@ enum Action {
     ROLLBACK,
     /** Encrypts the system, or rotates its keys. */
     ENCRYPTION,
-    CERTIFICATES;
+    CERTIFICATES,
+    /** All hosts lose power right after an encoding, and the data then changes its shape. */
+    ERASURE;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -55,6 +57,7 @@ enum Action {
             case ROLLBACK -> new RestoreActions(run, dice).rollBackSupernode();
             case ENCRYPTION -> new KeyActions(run, dice).encryptOrRotate();
             case CERTIFICATES -> new KeyActions(run, dice).rotateCertificates();
+            case ERASURE -> new ErasureActions(run, dice).encodeAndConvert();
         }
     }
 }

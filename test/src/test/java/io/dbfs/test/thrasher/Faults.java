@@ -74,6 +74,12 @@ final class Faults {
         run.tasks().join(reloads);
     }
 
+    /** Cuts the power of all server hosts now, and restarts them. */
+    void blackout() {
+        inject(FaultKind.BLACKOUT, site.running().get(0), List.of(), dice);
+        site.mend();
+    }
+
     private void inject(FaultKind kind, Site.Server server, List<ClientMount> mounts, Dice details) {
         FaultyHost host = server.host().faults();
         Gateway gateway = run.clients().gateway();
