@@ -93,16 +93,19 @@ public final class GaloisMatrix {
     /** Fills the remaining bytes of the targets. All buffers are direct and equally long, and their positions do not change. */
     public void multiply(List<ByteBuffer> sources, List<ByteBuffer> targets) {
         int length = sources.get(0).remaining();
-        library()
-                .ec_encode_data(
-                        length,
-                        columns,
-                        rows,
-                        tables,
-                        addresses(sources, columns, length),
-                        addresses(targets, rows, length));
-        Reference.reachabilityFence(sources);
-        Reference.reachabilityFence(targets);
+        try {
+            library()
+                    .ec_encode_data(
+                            length,
+                            columns,
+                            rows,
+                            tables,
+                            addresses(sources, columns, length),
+                            addresses(targets, rows, length));
+        } finally {
+            Reference.reachabilityFence(sources);
+            Reference.reachabilityFence(targets);
+        }
     }
 
     private static long[] addresses(List<ByteBuffer> buffers, int count, int length) {

@@ -35,7 +35,7 @@ abstract class BrowserFixture {
     @BeforeAll
     static void start() throws IOException {
         system = Deployment.startWithSettings(
-                directory, 3, node -> "disk_class: " + (node.equals("main3") ? "hdd" : "ssd"));
+                directory, 3, node -> "host: " + node + "\ndisk_class: " + (node.equals("main3") ? "hdd" : "ssd"));
         token = system.token("token", "create", "--role", "admin", "--uses", "100");
         Shell.run(
                 system.mount(),

@@ -76,6 +76,22 @@ final class FilesBrowserIT extends BrowserFixture {
     }
 
     @Test
+    void encodedDataIsShownWithTheFailuresThatItSurvives() {
+        Shell.run(system.mount(), "mkdir cold; head -c 8M /dev/urandom >cold/archive; sync cold/archive");
+        DbfsCommand.Result set = system.dbfs("policy set /cold --erasure 2+1 --after 1s --recursive".split(" "));
+        assertEquals(0, set.status(), set::err);
+        show("nodes");
+        browser.awaitText("2+1\t1\t8.0 MiB\t12.0 MiB\t1\t1");
+        browser.photograph(PICTURES.resolve("encoded.png"));
+        show("files/cold");
+        browser.press("Details of archive");
+        browser.awaitText("as 2+1 shards");
+        browser.awaitText("survives the loss of any one host");
+        browser.photograph(PICTURES.resolve("encoded-file.png"));
+        assertEquals(List.of(), browser.takeProblems());
+    }
+
+    @Test
     void usersSeeTheirFilesAlone() {
         DbfsCommand.Result added = DbfsCommand.runSecured(
                 directory.resolve("security"),
