@@ -1,5 +1,6 @@
 package io.dbfs.cluster.erasure;
 
+import io.dbfs.cluster.chunk.ShardUpload;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.NodeAddress;
 import java.nio.ByteBuffer;
@@ -12,22 +13,8 @@ public interface ShardIo {
     /** Whether a read from this node has recently got no response. */
     boolean isSuspect(NodeAddress node);
 
-    /** Whether a node is in this process, so that reading from it causes no network traffic. */
+    /** Whether a node is in this process, so that its files are accessed without network traffic. */
     boolean isLocal(NodeAddress node);
 
-    Upload upload(NodeAddress node, ChunkId shard, int bytesMax);
-
-    /** A shard that is being written. Closing it before {@link #seal} discards it. */
-    interface Upload extends AutoCloseable {
-        /** Sends whole blocks with their checksums, or the label. The buffer's position does not change. */
-        void append(ByteBuffer bytes, int[] checksums);
-
-        /** Completes the shard, without waiting for the disk. */
-        void seal();
-
-        void awaitDurable();
-
-        @Override
-        void close();
-    }
+    ShardUpload upload(NodeAddress node, ChunkId shard, int bytesMax);
 }

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.erasure;
 
+import io.dbfs.cluster.chunk.ShardUpload;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.Errno;
@@ -27,7 +28,7 @@ public final class StripeWriter {
     private final CopyTask task;
     private final ChunkInfo chunk;
     private final ErasureShape shape;
-    private final Map<Shard, ShardIo.Upload> uploads = new LinkedHashMap<>();
+    private final Map<Shard, ShardUpload> uploads = new LinkedHashMap<>();
     /** The checksum of each index that is computed. */
     private final Map<Integer, Integer> checksums = new TreeMap<>();
 
@@ -44,7 +45,7 @@ public final class StripeWriter {
         try {
             return writer.run();
         } finally {
-            writer.uploads.values().forEach(ShardIo.Upload::close);
+            writer.uploads.values().forEach(ShardUpload::close);
         }
     }
 
@@ -76,8 +77,8 @@ public final class StripeWriter {
             ByteBuffer bytes = ShardLabels.encode(label, shard);
             upload.append(bytes, BlockChecksums.of(bytes));
         });
-        uploads.values().forEach(ShardIo.Upload::seal);
-        uploads.values().forEach(ShardIo.Upload::awaitDurable);
+        uploads.values().forEach(ShardUpload::seal);
+        uploads.values().forEach(ShardUpload::awaitDurable);
         return label;
     }
 

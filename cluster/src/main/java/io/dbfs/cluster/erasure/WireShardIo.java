@@ -1,8 +1,9 @@
 package io.dbfs.cluster.erasure;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.dbfs.cluster.chunk.LocalReads;
+import io.dbfs.cluster.chunk.LocalDisks;
 import io.dbfs.cluster.chunk.ServedDisks;
+import io.dbfs.cluster.chunk.ShardUpload;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Transfers shards as chunks over the wire protocol, and reports bad ones to the leader. */
+/** Transfers shards as chunks, over the wire protocol unless they are local, and reports bad ones to the leader. */
 public final class WireShardIo implements ShardIo {
     private static final Logger LOG = LoggerFactory.getLogger(WireShardIo.class);
     /** Shorter than the timeout of the client that waits for the decoded bytes. */
@@ -34,7 +35,7 @@ public final class WireShardIo implements ShardIo {
 
     private final WirePool pool;
     private final String ownAddress;
-    private final LocalReads local;
+    private final LocalDisks local;
     private final Consumer<ReportBadReplicaRequest> leader;
     private final Set<NodeAddress> suspects = recent();
     private final Set<ChunkId> reported = recent();
@@ -43,7 +44,7 @@ public final class WireShardIo implements ShardIo {
         this.pool = pool;
         this.ownAddress = ownAddress;
         this.leader = leader;
-        local = new LocalReads(disks);
+        local = new LocalDisks(disks);
     }
 
     private static <T> Set<T> recent() {
@@ -97,7 +98,10 @@ public final class WireShardIo implements ShardIo {
     }
 
     @Override
-    public Upload upload(NodeAddress node, ChunkId shard, int bytesMax) {
+    public ShardUpload upload(NodeAddress node, ChunkId shard, int bytesMax) {
+        if (isLocal(node)) {
+            return local.upload(node.getNodeId(), shard, bytesMax, WRITE_TIMEOUT);
+        }
         return new WireUpload(ChunkWrite.begin(
                 pool,
                 node.getAddress(),
@@ -109,7 +113,7 @@ public final class WireShardIo implements ShardIo {
                 WRITE_TIMEOUT));
     }
 
-    private static final class WireUpload implements Upload {
+    private static final class WireUpload implements ShardUpload {
         private final ChunkWrite write;
         private int length;
 

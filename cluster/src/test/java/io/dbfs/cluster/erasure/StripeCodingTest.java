@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.cluster.chunk.ShardUpload;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.chunk.store.WritableChunk;
 import io.dbfs.common.ChunkId;
@@ -77,9 +78,9 @@ final class StripeCodingTest implements ShardIo {
     }
 
     @Override
-    public Upload upload(NodeAddress node, ChunkId shard, int bytesMax) {
+    public ShardUpload upload(NodeAddress node, ChunkId shard, int bytesMax) {
         WritableChunk file = store.create(shard, bytesMax);
-        return new Upload() {
+        return new ShardUpload() {
             @Override
             public void append(ByteBuffer bytes, int[] checksums) {
                 file.append(bytes, checksums);

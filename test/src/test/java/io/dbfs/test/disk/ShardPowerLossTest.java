@@ -37,8 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cuts the power at each sync of an encoding, a repair, a move and a change of shape. One store stands for all disks. */
 final class ShardPowerLossTest {
@@ -51,8 +52,9 @@ final class ShardPowerLossTest {
     private final Map<Long, ShardLabel> reported = new HashMap<>();
     private long nextId = 2;
 
-    @Test
-    void reportedShardsSurviveAndTornOnesAreNeverAdopted() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reportedShardsSurviveAndTornOnesAreNeverAdopted(boolean isLocal) throws IOException {
         ServedDisks disks = new ServedDisks();
         try (PowerCuts<Set<Long>> cuts = new PowerCuts<>(directory)) {
             try (FileChunkStore store = open(cuts.root());
@@ -69,7 +71,7 @@ final class ShardPowerLossTest {
                         .setNodeId(1)
                         .setAddress("127.0.0.1:" + server.port())
                         .build();
-                ShardIo io = new WireShardIo(channels.wire(), node.getAddress(), disks, bad -> {
+                ShardIo io = new WireShardIo(channels.wire(), isLocal ? node.getAddress() : "", disks, bad -> {
                     throw new AssertionError("bad source: " + bad);
                 });
                 CopyTask.Builder task = CopyTask.newBuilder()

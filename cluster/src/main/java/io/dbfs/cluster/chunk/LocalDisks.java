@@ -17,20 +17,22 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Reads from the disks of this process, which saves the cost of a TLS connection to itself. Each read has a thread and a buffer of
+ * Accesses the disks of this process, which saves the cost of a TLS connection to itself. Each access has a thread and a buffer of
  * its own, so that the caller can abandon it if the disk hangs. Thread-safe.
  */
-public final class LocalReads {
+public final class LocalDisks {
     private static final long IDLE_BYTES_MAX = 8L << 20;
+    private static final long PIECES_BYTES_MAX = 16L << 20;
     private static final int BUFFERS_AT_ONCE = 8;
 
     private final ServedDisks disks;
     private final BufferPool buffers = BufferPool.forDirectIo(IDLE_BYTES_MAX, BUFFERS_AT_ONCE);
+    private final BufferPool pieces = BufferPool.forDirectIo(PIECES_BYTES_MAX, BUFFERS_AT_ONCE);
 
-    /** The read limits of the disks bound the number of threads. Idle ones exit. */
-    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.factory("local-read"));
+    /** The limits of the disks bound the number of threads. Idle ones exit. */
+    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.factory("local-disk"));
 
-    public LocalReads(ServedDisks disks) {
+    public LocalDisks(ServedDisks disks) {
         this.disks = disks;
     }
 
@@ -46,14 +48,8 @@ public final class LocalReads {
         }
         CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> fill(disk, file, offset, bytes), threads);
         try {
-            Uninterruptibles.getUninterruptibly(reading, Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            await(node, file, reading, Duration.ofNanos(deadlineNanos - System.nanoTime()));
             target.put(bytes.flip());
-        } catch (TimeoutException e) {
-            throw timedOut(node);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof FsException failure
-                    ? failure
-                    : new FsException(Errno.ENOTCONN, "read of chunk " + file + ": " + e.getMessage(), e);
         } finally {
             Future<?> unused = reading.whenComplete((done, failure) -> buffers.release(buffer));
         }
@@ -68,6 +64,27 @@ public final class LocalReads {
         } finally {
             disk.traffic().exchanges().end(began);
             disk.reads.release();
+        }
+    }
+
+    /** Starts writing a shard. Fails with EBUSY if the disk has too many uploads. The timeout applies to each call of the result. */
+    public ShardUpload upload(int node, ChunkId shard, int bytesMax, Duration timeout) {
+        ServedDisk disk = disks.require(node);
+        if (!disk.uploads.tryAcquire()) {
+            throw new FsException(Errno.EBUSY, disk.limits.uploadsMax() + " uploads are in progress");
+        }
+        return new LocalUpload(disk, shard, bytesMax, pieces, threads, step -> await(node, shard, step, timeout));
+    }
+
+    private static void await(int node, ChunkId file, Future<?> access, Duration timeout) {
+        try {
+            Uninterruptibles.getUninterruptibly(access, timeout);
+        } catch (TimeoutException e) {
+            throw timedOut(node);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof FsException failure
+                    ? failure
+                    : new FsException(Errno.ENOTCONN, "chunk " + file + " on node n" + node + ": " + e.getMessage(), e);
         }
     }
 
