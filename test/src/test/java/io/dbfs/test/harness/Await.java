@@ -37,6 +37,11 @@ public final class Await {
             } catch (Exception | AssertionError e) {
                 last = e;
             }
+            // After a test's timeout, a condition that starts a process would do so without pause, and without waiting
+            // for it.
+            if (Thread.currentThread().isInterrupted() || last instanceof InterruptedException) {
+                throw new AssertionError("interrupted while waiting: " + what, last);
+            }
             long pause = (System.nanoTime() - start) / POLLS_PER_WAITED_TIME;
             LockSupport.parkNanos(Math.max(POLL_NANOS, Math.min(pause, POLL_NANOS_MAX)));
         }
