@@ -74,6 +74,7 @@ public record StatusText(Ansi colours) {
                     .append(heading(cluster, fromLeader))
                     .append(classes(cluster))
                     .append(erasure(cluster.getFigures()))
+                    .append(unresponsive(cluster))
                     .append(nodes(cluster.getNodesList()))
                     .append(NodeText.faults(cluster));
         }
@@ -200,6 +201,19 @@ public record StatusText(Ansi colours) {
                         EncodedView.of(figures).stream().map(EncodedView::describe))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** The cluster's totals count a shard until its node is dead, which takes minutes after an orderly stop. */
+    private static String unresponsive(ClusterStatus cluster) {
+        String names = cluster.getNodesList().stream()
+                .filter(node ->
+                        node.getHealth() == Health.SUSPECT && !node.getDisk().getMetadataOnly())
+                .map(NodeStatus::getName)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() || cluster.getFigures().getEncodedCount() == 0
+                ? ""
+                : "These failures include the nodes that are not responding now: " + names + "\n";
     }
 
     private static String classes(ClusterStatus cluster) {

@@ -13,6 +13,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ErasureShape;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.StorageClasses;
 import io.dbfs.proto.ClassParts;
@@ -102,6 +103,10 @@ final class PolicyCommand extends BaseCommand {
         int copies = replicas == null ? directory.getStorageClass().getReplicas() : count;
         erasure.ifPresent(given -> counts.requireDiskClasses());
         List<ErasureForecast> forecasts = erasure.map(counts::forecast).orElse(List.of());
+        if (forecasts.isEmpty() && erasure.flatMap(ErasureShape::of).isPresent()) {
+            throw CommandFailure.failed(
+                    "no cluster has storage nodes that could hold the shape; add hosts with dbfs join first");
+        }
         if (replicas != null) {
             counts.requireHosts(count);
             if (!confirmation.isGiven() && counts.lowers(directory, count, recursive, progress())) {

@@ -43,8 +43,18 @@ record DiskHost(NetworkHost network) {
     }
 
     void killStorage() {
+        signalStorage("KILL");
+    }
+
+    /** The nodes announce their stop, and are declared dead only after the restart timeout. */
+    void stopStorage() {
+        signalStorage("TERM");
+    }
+
+    private void signalStorage(String signal) {
         storageProcesses()
-                .forEach(process -> run("kill -KILL " + process + "; tail --pid=" + process + " -f /dev/null"));
+                .forEach(process ->
+                        run("kill -" + signal + " " + process + "; tail --pid=" + process + " -f /dev/null"));
     }
 
     void startStorage() throws IOException {

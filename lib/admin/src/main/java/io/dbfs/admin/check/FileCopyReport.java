@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
  * @param deadVoters the same for those of them that are dead
+ * @param unresponsive the names of the nodes that are stopped or not responding, but count as readable until they are dead
  * @param nodes the host of each node of the cluster, by the node's name
  * @param zones the zone of each host, of those in a named one
  * @param groups sorted by number of hosts, the most vulnerable first
@@ -39,6 +40,7 @@ public record FileCopyReport(
         long inlineBytes,
         List<String> voters,
         List<String> deadVoters,
+        List<String> unresponsive,
         Map<String, String> nodes,
         Map<String, String> zones,
         List<CopyGroup> groups,
@@ -64,6 +66,7 @@ public record FileCopyReport(
                 inlineBytes,
                 voters,
                 deadVoters,
+                unresponsive,
                 nodes,
                 zones,
                 groups,
@@ -151,7 +154,10 @@ public record FileCopyReport(
                         : "; unreadable if these hosts fail"
                                 + (groups.stream().anyMatch(group -> group.shards() != null) ? ", for example: " : ": ")
                                 + losses)
-                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()));
+                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()))
+                + (unresponsive.isEmpty()
+                        ? ""
+                        : "; this includes the nodes that are not responding now: " + String.join(", ", unresponsive));
     }
 
     private static String zoneVerdict(List<String> fatal) {

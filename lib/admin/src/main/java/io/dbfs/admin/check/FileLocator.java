@@ -65,6 +65,9 @@ record FileLocator(SystemAccess system) {
                 file.inlineBytes(),
                 voters(nodes.values(), node -> true),
                 voters(nodes.values(), node -> node.getHealth() == Health.DEAD),
+                names(nodes.values().stream()
+                        .filter(node -> node.node().getHealth() == Health.SUSPECT)
+                        .toList()),
                 hosts(nodes.values()),
                 zones(nodes.values()),
                 List.copyOf(groups.values()),

@@ -31,6 +31,7 @@ class FileCopyReportTest {
                 0,
                 List.of(voters.split("")),
                 dead,
+                List.of(),
                 Map.of("n1", "a", "n5", "e"),
                 ZONES,
                 List.of(groups),
