@@ -171,6 +171,7 @@ final class ContentsRules {
         caller.requireFile(request.getInode(), request.getCapability(), Right.WRITE);
         return request.toBuilder()
                 .clearCapability()
+                .clearMerge()
                 .clearNewChunks()
                 .addAllNewChunks(own(request.getInode(), request.getNewChunksList(), request.getExtentsList(), caller))
                 .build();

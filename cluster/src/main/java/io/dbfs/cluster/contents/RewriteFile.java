@@ -27,6 +27,12 @@ final class RewriteFile {
                 .orElseThrow(() -> new FsException(Errno.ENOENT, "file " + command.getInode() + " is gone"));
         state.setWriterClass(command.getStorageClass());
         rewrite(state, file, command);
+        if (command.hasMerge() && state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            command.getNewChunksList().stream()
+                    .flatMap(chunk -> state.chunks().find(new ChunkId(chunk.getId())).stream())
+                    .forEach(record -> record.setMerged(true)
+                            .setCreatedSeconds(command.getMerge().getCreatedSeconds()));
+        }
     }
 
     /** Rewrites many files into one pack. If none of them refers to it afterwards, the pack is deleted. */

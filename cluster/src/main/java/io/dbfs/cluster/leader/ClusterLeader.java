@@ -75,6 +75,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final NodeMonitor nodes;
     private final LostChunks lostChunks = new LostChunks(this::isDead);
     private final ReservedIds ids;
+    private final Allocator allocator;
     private final AbandonedChunkWatermark watermark;
     private final WorkBackoff backoff;
     private final CopyPlanner copies;
@@ -151,7 +152,7 @@ public final class ClusterLeader implements AutoCloseable {
         spread = new SpreadUpdater(group, nodes, this::propose);
         replicaChanges = new ReplicaChanges(group, nodes, ids, audits::hasReported);
         Replies replies = locator.replies();
-        Allocator allocator = new Allocator(
+        allocator = new Allocator(
                 ids,
                 nodes,
                 new ChainPolicy(random),
@@ -230,6 +231,7 @@ public final class ClusterLeader implements AutoCloseable {
         replicaChanges.tick();
         try (ContentsView view = group.openView()) {
             copies.scanClasses(view, wallClock.instant());
+            compactions.scanShortChunks(view, settings.chunkSizeBytes(), allocator::hasAmpleSpace);
             erasure.tick(view, wallClock.instant(), copies.rebalances(), audits::hasReported)
                     .ifPresent(this::propose);
         }

@@ -23,20 +23,29 @@ public final class WantedShape {
             return Optional.of(ErasureShape.of(chunk.getStripes(0)));
         }
         boolean awaitsCompaction = chunk.getWasteRank() != 0 && chunk.getStripesCount() == 0;
+        return awaitsCompaction || !isOldEnough(cluster, chunk, now)
+                ? Optional.empty()
+                : ofPolicies(cluster, chunk).filter(shape -> shape.suits(chunk.getLength()));
+    }
+
+    /** Returns whether the chunk has reached the age of all its policies. */
+    public static boolean isOldEnough(ContentsRecord cluster, ChunkRecord chunk, Instant now) {
         // Raising the age of a policy must not decode the data that has passed the earlier one.
         long ageSeconds = chunk.getReplicasCount() == 0 && chunk.getStripesCount() > 0
                 ? Long.MAX_VALUE
                 : now.getEpochSecond() - chunk.getCreatedSeconds();
+        return policies(cluster, chunk).stream().allMatch(policy -> ageSeconds >= policy.getAfterSeconds());
+    }
+
+    /** Returns the shape that the policies name, whatever the age and the length of the chunk are. */
+    public static Optional<ErasureShape> ofPolicies(ContentsRecord cluster, ChunkRecord chunk) {
         List<ErasurePolicy> policies = policies(cluster, chunk);
-        if (awaitsCompaction
-                || policies.stream()
-                        .anyMatch(policy -> policy.getDataShards() == 0 || ageSeconds < policy.getAfterSeconds())) {
+        if (policies.stream().anyMatch(policy -> policy.getDataShards() == 0)) {
             return Optional.empty();
         }
         return policies.stream()
                 .flatMap(policy -> ErasureShape.of(policy).stream())
-                .max(Comparator.comparingInt(ErasureShape::parity).thenComparingInt(shape -> -shape.data()))
-                .filter(shape -> shape.suits(chunk.getLength()));
+                .max(Comparator.comparingInt(ErasureShape::parity).thenComparingInt(shape -> -shape.data()));
     }
 
     /** Snapshots keep the policy of their time. They only decide if no file is left, or a change would wait for their expiry. */

@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts a file: rewrites its inline extents and the live data of sparse chunks into new chunks. The leader accepts a rewrite
+ * Compacts a file: rewrites its inline extents and the live data of sparse or short chunks into new chunks. The leader accepts a rewrite
  * only for ranges that have not been written since they were read, so writers are never blocked. Several threads rewrite the parts of a
  * file. Blocks; one file at a time.
  */
@@ -74,14 +74,13 @@ final class Compactor {
     }
 
     private void compact(CompactTask task, ParallelParts<ChunkInfo> rewriting) {
-        InodeId inode = new InodeId(task.getInode());
         Set<Long> sparse = new HashSet<>(task.getSparseChunksList());
         @Nullable Packing packing = null;
         StorageClass storage = StorageClass.getDefaultInstance();
         long position = 0;
         boolean more = true;
         while (more) {
-            GetExtentsReply page = extents(inode, position);
+            GetExtentsReply page = extents(new InodeId(task.getInode()), position);
             if (position == 0) {
                 storage = page.getAttributes().getStorageClass();
             }
@@ -93,20 +92,16 @@ final class Compactor {
             try (ParallelParts<ByteString> reading = new ParallelParts<>(threads)) {
                 for (Extent extent : scattered) {
                     ByteString bytes = reading.next(following);
-                    if (packing != null && !packing.fits(bytes)) {
-                        begin(rewriting, inode, packing, storage);
-                        packing = null;
-                    }
-                    if (packing == null) {
-                        if (task.getBackground()) {
-                            // Waits for what has been written so far; ChunkIo charges each chunk.
-                            bandwidth.take(0);
+                    for (int done = 0; done < bytes.size(); ) {
+                        if (packing == null) {
+                            packing = newPacking(task, bytes.size() - done, page, storage);
                         }
-                        packing = new Packing(
-                                allocate(bytes.size(), storage),
-                                page.getAttributes().getVersion());
+                        done += packing.add(extent.getOffset() + done, bytes.substring(done));
+                        if (packing.isFull()) {
+                            begin(rewriting, task, packing, storage);
+                            packing = null;
+                        }
                     }
-                    packing.add(extent, bytes);
                 }
             }
             more = page.getExtentsCount() > 0
@@ -114,15 +109,23 @@ final class Compactor {
             position = page.getCompleteTo();
         }
         if (packing != null) {
-            begin(rewriting, inode, packing, storage);
+            begin(rewriting, task, packing, storage);
         }
     }
 
-    private void begin(ParallelParts<ChunkInfo> rewriting, InodeId inode, Packing packing, StorageClass storage) {
+    private Packing newPacking(CompactTask task, int bytes, GetExtentsReply page, StorageClass storage) {
+        if (task.getBackground()) {
+            // Waits for what has been written so far; ChunkIo charges each chunk.
+            bandwidth.take(0);
+        }
+        return new Packing(allocate(bytes, storage), page.getAttributes().getVersion());
+    }
+
+    private void begin(ParallelParts<ChunkInfo> rewriting, CompactTask task, Packing packing, StorageClass storage) {
         if (rewriting.isFull()) {
             ChunkInfo unused = rewriting.next();
         }
-        rewriting.begin(() -> flush(inode, packing, storage));
+        rewriting.begin(() -> flush(task, packing, storage));
     }
 
     private Iterator<Supplier<ByteString>> reads(GetExtentsReply page, List<Extent> extents) {
@@ -189,14 +192,12 @@ final class Compactor {
     }
 
     /** Stores a chunk and puts it in the place of the data that it holds. */
-    private ChunkInfo flush(InodeId inode, Packing packing, StorageClass storage) {
+    private ChunkInfo flush(CompactTask task, Packing packing, StorageClass storage) {
         ChunkInfo stored;
         RewriteExtents rewrite;
         try {
             stored = chunks.write(packing.placement(), packing.bytes());
-            rewrite = packing.rewrite(inode, stored).toBuilder()
-                    .setStorageClass(storage)
-                    .build();
+            rewrite = packing.rewrite(task, stored).setStorageClass(storage).build();
             leader.callOnce(MembersGrpc.getRewriteMethod(), rewrite);
         } catch (FsException failure) {
             abandon(packing.placement());
@@ -205,7 +206,7 @@ final class Compactor {
         LOG.debug(
                 "rewrote {} extents of inode {}, {} bytes, into chunk {}",
                 rewrite.getExtentsCount(),
-                inode,
+                task.getInode(),
                 stored.getLength(),
                 new ChunkId(stored.getId()));
         return stored;
@@ -227,22 +228,22 @@ final class Compactor {
             this.version = version;
         }
 
-        /** Whether the data fits into a chunk of the largest size; the first extent always does. */
-        boolean fits(ByteString piece) {
-            return bytes.isEmpty()
-                    || (extents.size() < EXTENTS_MAX && bytes.size() + piece.size() <= allocated.getChunkSizeBytes());
+        boolean isFull() {
+            return extents.size() == EXTENTS_MAX || bytes.size() == allocated.getChunkSizeBytes();
         }
 
-        /** Adds the data of a range of the file. */
-        void add(Extent range, ByteString piece) {
+        /** Adds as much of a range of the file as fits, and returns its length. Full chunks need the least padding as shards. */
+        int add(long offset, ByteString range) {
+            ByteString piece = range.substring(0, Math.min(range.size(), allocated.getChunkSizeBytes() - bytes.size()));
             extents.add(Extent.newBuilder()
-                    .setOffset(range.getOffset())
-                    .setLength(range.getLength())
+                    .setOffset(offset)
+                    .setLength(piece.size())
                     .setChunk(ChunkSlice.newBuilder()
                             .setChunkId(placement().getChunkId())
                             .setChunkOffset(bytes.size()))
                     .build());
             bytes = bytes.concat(piece);
+            return piece.size();
         }
 
         Placement placement() {
@@ -254,13 +255,13 @@ final class Compactor {
         }
 
         /** The rewrite to send to the leader once the chunk is stored. */
-        RewriteExtents rewrite(InodeId inode, ChunkInfo stored) {
-            return RewriteExtents.newBuilder()
-                    .setInode(inode.value())
+        RewriteExtents.Builder rewrite(CompactTask task, ChunkInfo stored) {
+            RewriteExtents.Builder rewrite = RewriteExtents.newBuilder()
+                    .setInode(task.getInode())
                     .setVersion(version)
                     .addNewChunks(stored)
-                    .addAllExtents(extents)
-                    .build();
+                    .addAllExtents(extents);
+            return task.hasMerge() ? rewrite.setMerge(task.getMerge()) : rewrite;
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
  * and a new leader needs no stored state. Thread-safe, and no lock is held while records are read.
  */
 final class ChunkScan {
-    private static final int SCAN_PER_TICK = 5000;
+    static final int SCAN_PER_TICK = 5000;
     private static final int QUEUED_MAX = 1024;
     private static final int OFFERED_MAX = 64;
 
@@ -29,7 +29,7 @@ final class ChunkScan {
 
     private final Source source;
     private final int perTick;
-    private final int pauseFactor;
+    private final boolean pauses;
     private final Set<ChunkId> queued = new LinkedHashSet<>();
 
     /** The records of these chunks may not show their last move yet. */
@@ -45,14 +45,14 @@ final class ChunkScan {
         void visit(ContentsView view, long after, BiPredicate<ChunkId, ChunkRecord> visitor);
     }
 
-    private ChunkScan(Source source, int perTick, int pauseFactor) {
+    private ChunkScan(Source source, int perTick, boolean pauses) {
         this.source = source;
         this.perTick = perTick;
-        this.pauseFactor = pauseFactor;
+        this.pauses = pauses;
     }
 
     static ChunkScan ofAll() {
-        return new ChunkScan(ContentsView::chunkRecords, SCAN_PER_TICK, PAUSE_FACTOR);
+        return new ChunkScan(ContentsView::chunkRecords, SCAN_PER_TICK, /* pauses= */ true);
     }
 
     /** Returns a scan of the chunks with one rank in the repair index, which never pauses. */
@@ -63,7 +63,7 @@ final class ChunkScan {
                         after,
                         chunk -> visitor.test(chunk, view.chunk(chunk).orElseThrow())),
                 RepairScan.SCAN_MAX,
-                0);
+                /* pauses= */ false);
     }
 
     /** What a chunk needs. */
@@ -121,8 +121,13 @@ final class ChunkScan {
 
     private synchronized void endPass() {
         overflowed = overflowedInPass;
-        pauseTicks = Math.min(PAUSE_TICKS_MAX, passTicks * pauseFactor);
+        pauseTicks = pauses ? pauseAfter(passTicks) : 0;
         restart();
+    }
+
+    /** Returns the ticks to wait after a pass over all chunks. */
+    static long pauseAfter(long passTicks) {
+        return Math.min(PAUSE_TICKS_MAX, passTicks * PAUSE_FACTOR);
     }
 
     /** Returns some queued chunks, and different ones in the next call. */

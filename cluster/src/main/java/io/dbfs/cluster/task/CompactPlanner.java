@@ -14,10 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * Assigns files with many inline extents or wasteful chunks to nodes for compaction; to busy ones only if no node is idle.
+ * Assigns files with many inline extents, wasteful chunks or short chunks to nodes for compaction; to busy ones only if no node is idle.
  * Thread-safe.
  */
 public final class CompactPlanner {
@@ -32,6 +34,7 @@ public final class CompactPlanner {
     private final WorkBackoff backoff;
     private final SettlePolicy settling;
     private final LongSupplier nanoClock;
+    private final ShortChunks shortChunks = new ShortChunks();
     /** Deadline of each assigned file. Bounded by the nodes' workers. */
     private final Map<InodeId, Long> inProgress = new HashMap<>();
 
@@ -43,6 +46,25 @@ public final class CompactPlanner {
         this.nodes = nodes;
         this.backoff = backoff;
         this.nanoClock = nanoClock;
+    }
+
+    /**
+     * Continues the search for short chunks. One thread calls it every second, without blocking heartbeats.
+     *
+     * @param hasSpace whether new chunks get the full size
+     */
+    public void scanShortChunks(ContentsView view, int chunkBytes, BooleanSupplier hasSpace) {
+        // After a rollback, the old chunks would not be deleted.
+        if (view.cluster().getErasureUsed() && !view.timeline().rollback().getSuspected() && hasSpace.getAsBoolean()) {
+            shortChunks.tick(view, settling.now(), chunkBytes, new ShardTargets(nodes, /* rebalances= */ false)::fits);
+        } else {
+            shortChunks.clear();
+        }
+    }
+
+    /** Returns the files whose short chunks wait to be merged. */
+    Stream<Long> merging() {
+        return shortChunks.found().stream().map(CompactTask::getInode);
     }
 
     /** Assigns up to {@code limit} files to a node. */
@@ -63,6 +85,7 @@ public final class CompactPlanner {
             return ++seen[0] < 2 * SCAN_MAX;
         });
         addWasteful(view, assignment);
+        addMerge(assignment);
         assignment.tasks.keySet().forEach(inode -> inProgress.put(inode, now + TASK_NANOS));
         return assignment.tasks.values().stream()
                 .map(CompactTask.Builder::build)
@@ -76,6 +99,17 @@ public final class CompactPlanner {
         if (rest.isPresent() && !assignment.isFull()) {
             cursor = scan(view, cursor.equals(RankedChunk.FIRST) ? rest.get() : cursor, verdict, assignment)
                     .orElse(RankedChunk.FIRST);
+        }
+    }
+
+    /** Merges come last. A file that cannot be assigned now is left to the next pass. */
+    private void addMerge(Assignment assignment) {
+        while (assignment.tasks.isEmpty()) {
+            CompactTask merge = shortChunks.found().poll();
+            if (merge == null) {
+                return;
+            }
+            assignment.add(new InodeId(merge.getInode()), BATCH_BYTES).ifPresent(task -> task.mergeFrom(merge));
         }
     }
 
@@ -102,6 +136,7 @@ public final class CompactPlanner {
 
     public synchronized void clear() {
         inProgress.clear();
+        shortChunks.clear();
         cursor = RankedChunk.FIRST;
     }
 

@@ -177,7 +177,7 @@ public final class NodeWork {
 
     /** Lists the running and queued tasks of all nodes. */
     public ListTasksReply tasks(ContentsView view, NodeMonitor nodes, LostChunks lost) {
-        return new TaskList(view, nodes, lost, copies.migrations()).of(copies.rebalances());
+        return new TaskList(view, nodes, lost, copies.migrations()).of(copies.rebalances(), compactions.merging());
     }
 
     private synchronized boolean isToCheck(int node) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lists the cluster's background work: running tasks from the last heartbeats, and queued tasks from the replicated
@@ -46,8 +47,13 @@ final class TaskList {
         this.lost = lost;
     }
 
-    /** {@code rebalances}: whether chunks wait to be moved from fuller nodes. */
-    ListTasksReply of(boolean rebalances) {
+    /**
+     * Lists the work.
+     *
+     * @param rebalances whether chunks wait to be moved from fuller nodes
+     * @param merging the files whose short chunks wait to be merged
+     */
+    ListTasksReply of(boolean rebalances, Stream<Long> merging) {
         for (HeartbeatRequest report : nodes.reports()) {
             String node =
                     nodes.record(report.getNodeId()).map(NodeRecord::getName).orElse("n" + report.getNodeId());
@@ -70,7 +76,7 @@ final class TaskList {
             reply.addWaiting(
                     WaitingTasks.newBuilder().setKind(TaskKind.TASK_REBALANCE).setBytes(bytes));
         }
-        compactions();
+        compactions(merging);
         return reply.build();
     }
 
@@ -147,7 +153,7 @@ final class TaskList {
         return files.size() < FILES_MAX;
     }
 
-    private void compactions() {
+    private void compactions(Stream<Long> merging) {
         Set<Long> files = new LinkedHashSet<>();
         view.crowded((InodeId inode) -> files.add(inode.value()) && files.size() < COMPACTIONS_MAX);
         int[] left = {COMPACTIONS_MAX};
@@ -157,6 +163,7 @@ final class TaskList {
         };
         view.sparse(addOwner);
         view.wastefulChunks(RankedChunk.FIRST, ranked -> addOwner.test(ranked.chunk()));
+        merging.limit(COMPACTIONS_MAX).forEach(files::add);
         reply.getRunningList().stream()
                 .filter(task -> task.getKind() == TaskKind.TASK_COMPACTION)
                 .forEach(task -> files.remove(task.getInode()));

@@ -15,6 +15,8 @@ import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.FormCluster;
+import io.dbfs.proto.HistoryCommand;
+import io.dbfs.proto.HistoryOutcome;
 import io.dbfs.proto.InternalOutcome;
 import io.dbfs.proto.JoinNode;
 import io.dbfs.proto.JoinRequest;
@@ -32,8 +34,12 @@ public final class Machine {
     final MemoryKvStore store = new MemoryKvStore();
     final List<byte[]> log = new ArrayList<>();
     private final ContentsMachine machine = new ContentsMachine();
+    private long clockSeconds;
     final LocalGroup group = new LocalGroup(
-            machine, store, () -> Instant.ofEpochSecond(0, store.appliedIndex() + 1), FeatureLevel.FIRST);
+            machine,
+            store,
+            () -> Instant.ofEpochSecond(this.clockSeconds, store.appliedIndex() + 1),
+            FeatureLevel.FIRST);
 
     public Machine() {
         this(2);
@@ -48,6 +54,15 @@ public final class Machine {
 
     public void raise(int level) {
         group.raiseFeatureLevel(level).join();
+    }
+
+    /** Sets the time of the following commands. */
+    public void setClock(Instant now) {
+        clockSeconds = now.getEpochSecond();
+    }
+
+    public HistoryOutcome changeHistory(HistoryCommand.Builder command) {
+        return group.changeHistory(command.build()).join();
     }
 
     /** With another number of replicas. */

@@ -10,6 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.AllocateRequest;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.LeaveRequest;
 import io.dbfs.proto.ListNodesRequest;
@@ -146,6 +147,25 @@ class MemoryClusterTest {
                 "the first chunk is rewritten",
                 () -> client.open(leader, INODE).getChunksList().stream().noneMatch(chunk -> chunk.getId() == first));
         assertArrayEquals(bytes, client.read(leader, INODE));
+    }
+
+    @Test
+    void aCompactionFillsItsChunksBySplittingExtents() throws Exception {
+        List<Integer> offsets =
+                IntStream.range(0, 34).map(i -> i * 40_000).boxed().toList();
+        ByteString piece = ByteString.copyFrom(bytes, 0, 30_000);
+        client.writeInline(leader, INODE, offsets, piece);
+        client.writeInline(leader, INODE, List.of(1_400_000), piece);
+        byte[] before = client.read(leader, INODE);
+        Await.until(
+                "no piece is inline",
+                () -> client.open(leader, INODE).getExtentsList().stream().noneMatch(Extent::hasInline));
+        assertArrayEquals(before, client.read(leader, INODE));
+        assertEquals(
+                List.of(1 << 20, 35 * 30_000 - (1 << 20)),
+                client.open(leader, INODE).getChunksList().stream()
+                        .map(ChunkInfo::getLength)
+                        .toList());
     }
 
     @Test

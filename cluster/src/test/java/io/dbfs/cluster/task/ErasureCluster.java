@@ -70,7 +70,7 @@ final class ErasureCluster {
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong nextId = new AtomicLong(1_000_000);
-    private final NodeMonitor nodes =
+    final NodeMonitor nodes =
             new NodeMonitor(nanos::get, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
     private final int disks;
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three hosts with two disks each, and a directory with the policy 4+2. */
 @Timeout(600)
@@ -63,9 +65,17 @@ final class ErasureCodingIT {
     @BeforeEach
     void writeAFile() {
         first.awaitNodes(9, " healthy ");
-        first.onMount("rm -rf cold; mkdir cold; sync . cold");
-        Await.until("all chunks are deleted", DiskHost.WITHIN, () -> storedBytes() == 0);
-        first.dbfs("put @original /cold/file");
+        // The tests count chunks, and a slow upload is committed in more parts.
+        Await.until("the file has two chunks", DiskHost.WITHIN, () -> {
+            first.onMount("rm -rf cold; mkdir cold; sync . cold");
+            Await.until("all chunks are deleted", DiskHost.WITHIN, () -> storedBytes() == 0);
+            first.dbfs("put @original /cold/file");
+            return hosts.stream()
+                            .flatMap(host ->
+                                    host.run("find one two -name '*.chunk'").lines())
+                            .count()
+                    == 2 * 2;
+        });
     }
 
     private static long storedBytes() {
@@ -137,6 +147,16 @@ final class ErasureCodingIT {
         }
     }
 
+    /** Chunks of the first length are not worth encoding, and those of the second one need 20 % of padding. */
+    @ParameterizedTest
+    @ValueSource(strings = {"100K", "1064K"})
+    void aFileThatWasSyncedOftenTakesNoMoreSpace(String bytesPerSync) {
+        first.onMount("rm cold/file; split --filter 'cat >>cold/file; sync cold/file' -b " + bytesPerSync + " "
+                + DiskHost.DISKS + "original");
+        encode();
+        verify("/cold/file");
+    }
+
     @Test
     void aQuotaCountsTheSizeOfAnEncodedFile() {
         first.dbfs("quota set /cold --bytes 20M");
@@ -160,6 +180,19 @@ final class ErasureCodingIT {
             hosts.get(2).startStorage();
         }
         awaitEncoded();
+    }
+
+    @Test
+    void stoppedNodesAreNamedWhileTheirShardsCount() throws IOException {
+        encode();
+        hosts.get(2).stopStorage();
+        try {
+            first.await("status", status -> status.contains("not responding now: c-disk1, c-disk2\n"));
+            first.await("why /cold/file", why -> why.contains("not responding now: c, c-disk1, c-disk2\n"));
+        } finally {
+            hosts.get(2).startStorage();
+        }
+        first.await("status", status -> status.contains(INTACT) && !status.contains("not responding"));
     }
 
     @Test
