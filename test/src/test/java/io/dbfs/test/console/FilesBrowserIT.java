@@ -86,7 +86,7 @@ final class FilesBrowserIT extends BrowserFixture {
         show("files/cold");
         browser.press("Details of archive");
         browser.awaitText("as 2+1 shards");
-        browser.awaitText("survives the loss of any one host");
+        browser.awaitText("Survives the loss of any one host");
         browser.photograph(PICTURES.resolve("encoded-file.png"));
         assertEquals(List.of(), browser.takeProblems());
     }
