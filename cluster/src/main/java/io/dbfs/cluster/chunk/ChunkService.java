@@ -132,7 +132,7 @@ public final class ChunkService implements WireService, AutoCloseable {
             return;
         }
         if (!target.uploads.tryAcquire()) {
-            FsException busy = new FsException(Errno.EBUSY, target.limits.uploadsMax() + " uploads are in progress");
+            FsException busy = target.busy();
             refuse(client, begin, busy);
             throw new IOException(busy.getMessage());
         }

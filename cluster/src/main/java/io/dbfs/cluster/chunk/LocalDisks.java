@@ -71,7 +71,7 @@ public final class LocalDisks {
     public ShardUpload upload(int node, ChunkId shard, int bytesMax, Duration timeout) {
         ServedDisk disk = disks.require(node);
         if (!disk.uploads.tryAcquire()) {
-            throw new FsException(Errno.EBUSY, disk.limits.uploadsMax() + " uploads are in progress");
+            throw disk.busy();
         }
         return new LocalUpload(disk, shard, bytesMax, pieces, threads, step -> await(node, shard, step, timeout));
     }

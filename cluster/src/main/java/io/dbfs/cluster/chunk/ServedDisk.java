@@ -3,6 +3,8 @@ package io.dbfs.cluster.chunk;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -60,6 +62,11 @@ public final class ServedDisk {
 
     boolean serves(int node) {
         return node != 0 && node == nodeId.getAsInt() && inService.getAsBoolean();
+    }
+
+    /** Returns the error for an upload that exceeds the limit. */
+    FsException busy() {
+        return new FsException(Errno.EBUSY, limits.uploadsMax() + " uploads are in progress");
     }
 
     public ChunkTraffic traffic() {
