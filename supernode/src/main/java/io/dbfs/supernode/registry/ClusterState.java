@@ -116,7 +116,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     long freeBytes(FilesystemShares shares, int copies) {
         return PlaceableBytes.of(
                 nodes.stream()
-                        .filter(NodeState::counts)
+                        .filter(NodeState::offersSpace)
                         .map(node -> shares.freeBytes(key(node), filesystem(node)))
                         .toList(),
                 copies);
@@ -154,7 +154,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     /** Adds the free bytes of its nodes. */
     void addTo(FilesystemShares shares) {
         nodes.stream()
-                .filter(NodeState::counts)
+                .filter(NodeState::offersSpace)
                 .forEach(node ->
                         shares.add(key(node), filesystem(node), node.report().getUsableFreeBytes(), 0));
     }

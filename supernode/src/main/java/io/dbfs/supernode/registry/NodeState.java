@@ -29,13 +29,18 @@ record NodeState(NodeReport report, long unreachableNanos, boolean reported, Nod
         return health() == Health.HEALTHY;
     }
 
-    /** Whether its stored and free bytes count. */
+    /** Whether its stored bytes count. */
     boolean counts() {
         return health() != Health.DEAD && !report.getDisk().getMetadataOnly();
     }
 
+    /** Whether its free bytes count. */
+    boolean offersSpace() {
+        return counts() && !listed.getDrains();
+    }
+
     boolean takesChunks() {
-        return healthy() && counts();
+        return healthy() && offersSpace();
     }
 
     /** Returns the higher of CPU and disk utilization, from 0 to 1. */

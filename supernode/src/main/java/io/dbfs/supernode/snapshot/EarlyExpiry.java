@@ -44,8 +44,9 @@ final class EarlyExpiry {
     static Shortage shortage(ClusterStatus cluster) {
         int replicas = Math.max(1, cluster.getReplicas());
         List<NodeStatus> healthy = cluster.getNodesList().stream()
-                .filter(node ->
-                        node.getHealth() == Health.HEALTHY && !node.getDisk().getMetadataOnly())
+                .filter(node -> node.getHealth() == Health.HEALTHY
+                        && !node.getDrains()
+                        && !node.getDisk().getMetadataOnly())
                 .toList();
         long free = cluster.getFreeBytes();
         long total = cluster.getTotalBytes();

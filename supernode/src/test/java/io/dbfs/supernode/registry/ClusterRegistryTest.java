@@ -257,6 +257,21 @@ class ClusterRegistryTest {
     }
 
     @Test
+    void aDrainingNodeOffersNoSpace() {
+        NodeStatus.Builder member = NodeStatus.newBuilder();
+        registry.onReport(
+                ONE, node(2, false, 0, 140).setReplicas(1).setChunkBytes(20).build());
+        registry.onReport(
+                ONE,
+                node(1, true, 1, 100)
+                        .setReplicas(1)
+                        .addMembers(member.setNodeId(1).build())
+                        .addMembers(member.setNodeId(2).setDrains(true).build())
+                        .build());
+        assertEquals(new ClusterCapacity(120, 100), registry.capacity());
+    }
+
+    @Test
     void figuresAreTheLeaders() {
         registry.onReport(ONE, node(1, false, 0, 1).build());
         registry.onReport(

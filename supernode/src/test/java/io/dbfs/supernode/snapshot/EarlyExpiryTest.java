@@ -46,6 +46,16 @@ final class EarlyExpiryTest {
     }
 
     @Test
+    void aDrainDoesNotExpireTheSnapshotsOfAClusterWithEmptyDisks() {
+        NodeStatus.Builder node = NodeStatus.newBuilder()
+                .setHealth(Health.HEALTHY)
+                .setChunkBytes(500)
+                .setUsableFreeBytes(500);
+        ClusterStatus.Builder cluster = cluster(0, 400).addNodes(node.build()).addNodes(node.setDrains(true));
+        assertEquals(Shortage.NONE, EarlyExpiry.shortage(cluster.build()));
+    }
+
+    @Test
     void theNewestStaysUntilTheShortageIsCriticalAndThatOfARestoredBackupAlways() {
         Snapshot restored =
                 Snapshot.newBuilder().setKind(SnapshotKind.SNAPSHOT_BACKUP).build();

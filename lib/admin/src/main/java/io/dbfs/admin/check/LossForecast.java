@@ -13,6 +13,7 @@ import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.LostChunk;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.NodeState;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.rpc.HostPort;
 import java.util.ArrayList;
@@ -143,6 +144,7 @@ record LossForecast(SystemAccess system, Progress progress) {
         long lastCopies = 0;
         long bytesToCopy = 0;
         long freeBytes = others.stream()
+                .filter(node -> node.listed().getRecord().getState() != NodeState.LEAVING)
                 .mapToLong(node -> node.listed().getUsableFreeBytes())
                 .sum();
         AssessLossRequest.Builder request = AssessLossRequest.newBuilder().setForGood(forGood);
