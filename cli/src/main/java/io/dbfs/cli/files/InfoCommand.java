@@ -54,8 +54,12 @@ final class InfoCommand extends BaseCommand {
             out.println("  " + Quantities.describeBytes(contents.bytes()) + " ("
                     + Quantities.describeBytes(contents.allocatedBytes()) + " excluding holes), version "
                     + contents.version());
-            out.println("  in cluster " + contents.cluster() + ": " + count(contents.chunks(), "chunk") + " with "
-                    + contents.copies() + (contents.copies() == 1 ? " replica" : " replicas") + ", "
+            out.println("  in cluster " + contents.cluster() + ": "
+                    + (contents.encodedChunks() == 0
+                            ? ""
+                            : count(contents.encodedChunks(), "erasure-coded chunk") + ", ")
+                    + count(contents.chunks() - contents.encodedChunks(), "chunk") + " with "
+                    + count(contents.copies(), "replica") + ", "
                     + Quantities.describeBytes(contents.inlineBytes()) + " stored inline");
         }
     }

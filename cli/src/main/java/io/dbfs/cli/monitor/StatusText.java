@@ -73,7 +73,7 @@ public record StatusText(Ansi colours) {
             text.append('\n')
                     .append(heading(cluster, fromLeader))
                     .append(classes(cluster))
-                    .append(erasure(cluster.getFigures()))
+                    .append(erasure(cluster))
                     .append(unresponsive(cluster))
                     .append(nodes(cluster.getNodesList()))
                     .append(NodeText.faults(cluster));
@@ -194,26 +194,24 @@ public record StatusText(Ansi colours) {
                 + "\n";
     }
 
-    private static String erasure(ClusterFigures figures) {
+    private static String erasure(ClusterStatus cluster) {
         return Stream.concat(
-                        Stream.ofNullable(ErasurePolicyView.of(figures.getErasure()))
+                        Stream.ofNullable(ErasurePolicyView.of(
+                                        cluster.getFigures().getErasure()))
                                 .map(policy -> "By default, data is " + policy.describe()),
-                        EncodedView.of(figures).stream().map(EncodedView::describe))
+                        EncodedView.of(cluster).stream().map(EncodedView::describe))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
     }
 
-    /** The cluster's totals count a shard until its node is dead, which takes minutes after an orderly stop. */
     private static String unresponsive(ClusterStatus cluster) {
-        String names = cluster.getNodesList().stream()
-                .filter(node ->
-                        node.getHealth() == Health.SUSPECT && !node.getDisk().getMetadataOnly())
+        String names = EncodedView.unresponsive(cluster).stream()
                 .map(NodeStatus::getName)
                 .sorted()
                 .collect(Collectors.joining(", "));
         return names.isEmpty() || cluster.getFigures().getEncodedCount() == 0
                 ? ""
-                : "These failures include the nodes that are not responding now: " + names + "\n";
+                : "This assumes that all chunks have shards on the nodes that are not responding: " + names + "\n";
     }
 
     private static String classes(ClusterStatus cluster) {

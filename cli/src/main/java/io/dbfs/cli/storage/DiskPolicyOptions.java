@@ -110,9 +110,9 @@ class DiskPolicyOptions {
         int disks = ErasureShape.of(next).map(ErasureShape::parity).orElse(replicas - 1);
         if (disks < present.getParityShards()) {
             confirmation.require(
-                    "the data survives " + present.getParityShards()
+                    "with the present policy, data survives " + present.getParityShards()
                             + (present.getParityShards() == 1 ? " disk failure" : " disk failures")
-                            + " now, but would survive " + (disks == 0 ? "none" : "only " + disks),
+                            + ", but it would survive " + (disks == 0 ? "none" : "only " + disks),
                     err);
         }
     }

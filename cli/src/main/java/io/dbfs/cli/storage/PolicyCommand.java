@@ -25,6 +25,8 @@ import io.dbfs.proto.StorageClass;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -247,11 +249,22 @@ final class PolicyCommand extends BaseCommand {
                         + disks.map(given -> "\n" + path + ": new files are stored on " + given.describe())
                                 .orElse("")
                         + erasure.map(given -> "\n" + path + ": new files are " + given.describe())
-                                .orElse("")
+                                .orElseGet(() -> replicas == 0
+                                        ? defaultErasure(path, system.admin().clusters())
+                                        : "")
                         + (directory.getClassUnfinished()
                                 ? "\n" + path
                                         + ": a recursive change of replicas has not finished; if it was interrupted, run it again"
                                 : ""));
+    }
+
+    private static String defaultErasure(String path, List<ClusterStatus> clusters) {
+        return clusters.stream()
+                .flatMap(cluster -> Stream.ofNullable(
+                                ErasurePolicyView.of(cluster.getFigures().getErasure()))
+                        .map(policy -> "\n" + path + ": by the default of cluster " + cluster.getName() + ", files are "
+                                + policy.describe()))
+                .collect(Collectors.joining());
     }
 
     private static String text(boolean isMirrored, List<String> homes) {

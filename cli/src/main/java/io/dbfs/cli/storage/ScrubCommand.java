@@ -76,7 +76,7 @@ final class ScrubCommand extends BaseCommand {
     }
 
     private static void requireGood(String path, FileChunks file, List<CopyCheck> checks) {
-        long bad = checks.stream().mapToInt(CopyCheck::bad).sum() + file.absentShards();
+        long bad = checks.stream().mapToInt(CopyCheck::bad).sum() + file.absent();
         if (bad > 0 && file.chunks().stream().anyMatch(ChunkInfo::hasStripe)) {
             throw CommandFailure.failed(
                     Quoting.name(path) + ": " + bad + (bad == 1 ? " shard or replica is" : " shards or replicas are")

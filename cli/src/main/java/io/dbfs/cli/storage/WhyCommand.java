@@ -3,6 +3,7 @@ package io.dbfs.cli.storage;
 import io.dbfs.admin.check.CopyGroup;
 import io.dbfs.admin.check.FileCopyReport;
 import io.dbfs.admin.check.MirroredCopy;
+import io.dbfs.admin.tree.ErasurePolicyView;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.Output;
@@ -68,6 +69,10 @@ final class WhyCommand extends BaseCommand {
                 out.println("    verified since: " + verified(group));
             }
         }
+        if (hasReplicasDespiteShape(report)) {
+            out.println(
+                    "  chunks keep their replicas while they are too new or too short for the shape, a clone needs replicas, or the shape does not fit (see: dbfs health)");
+        }
         if (report.inlineBytes() > 0) {
             out.println("  inline data, " + Quantities.describeBytes(report.inlineBytes())
                     + ": on each of the cluster's " + report.voters().size() + " voting nodes");
@@ -82,6 +87,13 @@ final class WhyCommand extends BaseCommand {
                                     : "has version " + mirror.version()));
         }
         out.println(report.verdict());
+    }
+
+    private static boolean hasReplicasDespiteShape(FileCopyReport report) {
+        ErasurePolicyView policy = report.erasure();
+        return policy != null
+                && !policy.shape().equals(ErasurePolicyView.OFF)
+                && report.groups().stream().anyMatch(group -> group.shards() == null);
     }
 
     private static String verified(CopyGroup group) {

@@ -5,12 +5,14 @@ import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.contents.state.Redundancy;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.DiskTopology;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.EncodedState;
 import io.dbfs.proto.LossPosition;
 import io.dbfs.proto.NodeState;
 import java.util.Comparator;
@@ -106,8 +108,9 @@ public final class LossAssessment {
     private void assess(ChunkId chunk, ChunkRecord record) {
         IntPredicate remains = alive.and(node -> !lost.contains(node));
         int left = Redundancy.fatalDisks(record, remains);
-        if (Redundancy.fatalDisks(record, alive) == left) {
-            // The chunk does not depend on these nodes, or is already unreadable.
+        boolean isWeakened = Redundancy.fatalDisks(record, alive) != left;
+        if (!isWeakened && (left == 0 || left >= fatalDisksIfIntact(record))) {
+            // The chunk is already unreadable, or is complete without these nodes.
             return;
         }
         if (left == 0) {
@@ -124,9 +127,17 @@ public final class LossAssessment {
             reply.setReleasedBytes(reply.getReleasedBytes() + Redundancy.storedBytes(record, remains));
             return;
         }
-        bytesToCopy += Redundancy.storedBytes(
-                record,
-                alive.and(
-                        node -> lost.contains(node) && !record.getDamagedList().contains(node)));
+        IntPredicate replaced =
+                isWeakened ? alive.and(node -> !record.getDamagedList().contains(node)) : node -> true;
+        bytesToCopy += Redundancy.storedBytes(record, replaced.and(lost::contains));
+    }
+
+    private int fatalDisksIfIntact(ChunkRecord record) {
+        if (record.getStripesCount() == 0) {
+            return ReplicaCounts.owed(view.cluster(), record);
+        }
+        EncodedState state = record.getCounted().getState();
+        int ofStripe = state.getParityShards() + 1;
+        return record.getReplicasCount() == 0 ? ofStripe : Math.min(state.getTargetReplicas(), ofStripe);
     }
 }

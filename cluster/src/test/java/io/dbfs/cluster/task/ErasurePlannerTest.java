@@ -246,6 +246,16 @@ final class ErasurePlannerTest {
     }
 
     @Test
+    void whatifCountsThePendingRepairOfDeadNodes() {
+        AssessLossRequest request =
+                AssessLossRequest.newBuilder().addNodes(1).addNodes(4).build();
+        AssessLossReply reply =
+                encoded(3, "4+2").read(view -> LossAssessment.page(view, request, node -> node != 1 && node != 4));
+        assertEquals(1, reply.getLastCopies());
+        assertEquals(2 * ErasureCluster.LENGTH, reply.getBytesToCopy());
+    }
+
+    @Test
     void whatifCountsOnlyTheLostShardIfThereIsASpareDisk() {
         ErasureCluster cluster = encoded(4, "4+2");
         AssessLossRequest request =

@@ -146,7 +146,7 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),
             "chunks cannot be encoded, repaired or decoded as their erasure policy requires",
-            "add or replace disks or hosts, free some space, or set a shape that fits; if there is room, run dbfs doctor on the storage hosts and see their logs"),
+            "start, undrain or add disks until the shape fits, set one that fits, or free some space; after the loss of a node, the fallback to replicas waits for restart_timeout; otherwise run dbfs doctor on the storage hosts and see their logs"),
     DISK_FAILED(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,
@@ -161,7 +161,7 @@ public enum HealthCode {
     DAMAGE_FOUND(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,
-            "damaged or missing replicas were found on a node since its last scrub began",
+            "damaged or missing replicas or shards were found on a node since its last scrub began",
             "they are repaired automatically; if this recurs, drain the node and replace its disk"),
     SCRUB_OVERDUE(
             Severity.SEVERITY_WARNING,

@@ -41,23 +41,22 @@ final class ClusterRules {
 
     private static void chunks(ClusterFigures figures, String subject, Consumer<Finding> found) {
         if (figures.getChunksLost() > 0) {
-            found.accept(new Finding(HealthCode.CHUNKS_LOST, subject, figures.getChunksLost() + " chunks"));
+            found.accept(new Finding(HealthCode.CHUNKS_LOST, subject, count(figures.getChunksLost())));
         }
         if (figures.getChunksBelowCopies() > 0) {
             found.accept(new Finding(
                     HealthCode.CHUNKS_UNDER_REPLICATED,
                     subject,
-                    figures.getChunksBelowCopies() + " of " + figures.getChunks() + " chunks" + endangered(figures)));
+                    figures.getChunksBelowCopies() + " of " + count(figures.getChunks()) + endangered(figures)));
         }
         if (figures.getChunksOverflowed() > 0) {
-            found.accept(new Finding(HealthCode.DISK_CLASS_FULL, subject, figures.getChunksOverflowed() + " chunks"));
+            found.accept(new Finding(HealthCode.DISK_CLASS_FULL, subject, count(figures.getChunksOverflowed())));
         }
         if (figures.getChunksErasureBlocked() > 0) {
-            found.accept(
-                    new Finding(HealthCode.ERASURE_BLOCKED, subject, figures.getChunksErasureBlocked() + " chunks"));
+            found.accept(new Finding(HealthCode.ERASURE_BLOCKED, subject, count(figures.getChunksErasureBlocked())));
         }
         if (figures.getChunksMisplaced() > 0) {
-            found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, figures.getChunksMisplaced() + " chunks"));
+            found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, count(figures.getChunksMisplaced())));
         }
     }
 
@@ -66,12 +65,16 @@ final class ClusterRules {
                 .filter(group -> group.getState().getFatalDisks() == 1)
                 .mapToLong(EncodedChunks::getChunks)
                 .sum();
-        return chunks == 0 ? "" : "; " + chunks + " encoded chunks survive no further failure";
+        return chunks == 0 ? "" : "; erasure coding tolerates no further failure for " + count(chunks);
+    }
+
+    private static String count(long chunks) {
+        return chunks + (chunks == 1 ? " chunk" : " chunks");
     }
 
     private static void space(ClusterStatus cluster, String subject, Consumer<Finding> found) {
         List<NodeStatus> nodes = healthy(cluster).stream()
-                .filter(node -> !node.getDisk().getMetadataOnly())
+                .filter(node -> !node.getDrains() && !node.getDisk().getMetadataOnly())
                 .toList();
         long taking =
                 nodes.stream().filter(node -> node.getUsableFreeBytes() > 0).count();

@@ -113,12 +113,17 @@ final class NodeRules {
                     new Finding(HealthCode.SCRUB_OVERDUE, subject, "for " + time(storage.getScrubOverdueMillis())));
         }
         if (storage.getDamagedCopies() > 0) {
-            found.accept(new Finding(
-                    HealthCode.DAMAGE_FOUND,
-                    subject,
-                    storage.getDamagedCopies() + " replicas, " + storage.getDamagedWaiting()
-                            + " of them not yet repaired" + location(node)));
+            found.accept(new Finding(HealthCode.DAMAGE_FOUND, subject, damage(storage) + location(node)));
         }
+    }
+
+    /** A node follows the repair of its damaged chunks, but not that of missing ones. */
+    private static String damage(StorageFigures storage) {
+        return storage.getDamagedCopies()
+                + (storage.getDamagedCopies() == 1 ? " replica or shard" : " replicas or shards")
+                + (storage.getDamagedWaiting() == 0
+                        ? ""
+                        : ", at least " + storage.getDamagedWaiting() + " not yet repaired");
     }
 
     private static String location(NodeStatus node) {

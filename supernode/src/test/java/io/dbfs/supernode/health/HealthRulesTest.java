@@ -449,6 +449,12 @@ class HealthRulesTest {
         finds(HealthCode.CLUSTER_SHORT_OF_NODES, () -> cluster().setReplicas(4).setFreeBytes(0));
     }
 
+    @Test
+    void missingShardsAreNotReportedAsRepaired() {
+        finds(HealthCode.DAMAGE_FOUND, () -> node().getStorageBuilder().setDamagedCopies(2));
+        assertEquals("2 replicas or shards", details.get(HealthCode.DAMAGE_FOUND));
+    }
+
     private DirectoryStatus.Builder directory() {
         return status.getEncryptionBuilder()
                 .setRecoveryKey(ByteString.copyFromUtf8("key"))

@@ -114,7 +114,7 @@ final class ErasureCodingIT {
     void anUnsafeShapeIsRefusedWithThoseThatFit() {
         DbfsCommand.Result refusal = first.network().tryDbfs("policy set /cold --erasure 6+3".split(" "));
         assertEquals(1, refusal.status());
-        assertTrue(refusal.err().contains("2+1, 2+2 to 4+2"), refusal.err());
+        assertTrue(refusal.err().contains("fewer data shards: 2+1, 4+2"), refusal.err());
         assertEquals(
                 2,
                 first.network()
@@ -125,6 +125,20 @@ final class ErasureCodingIT {
                 .err()
                 .contains("--yes"));
         assertFalse(first.dbfs("policy show /cold").contains("erasure"));
+    }
+
+    @Test
+    void theReportsExplainAClustersDefaultThatDoesNotApplyYet() {
+        first.dbfs("cluster set main --erasure 4+2 --after 7d");
+        try {
+            first.await(
+                    "policy show /cold",
+                    policy -> policy.contains("default of cluster main, files are erasure-coded as 4+2 after 7d"));
+            first.await("why /cold/file", why -> why.contains("too new or too short for the shape"));
+        } finally {
+            first.dbfs("cluster set main --erasure default --yes");
+        }
+        first.await("policy show /cold", policy -> !policy.contains("erasure"));
     }
 
     @Test
@@ -170,11 +184,15 @@ final class ErasureCodingIT {
     @Test
     void aFileIsReadWhileAHostIsDown() throws IOException {
         encode();
+        assertTrue(first.dbfs("info /cold/file").contains("2 erasure-coded chunks, 0 chunks with 2 replicas"));
         assertTrue(first.dbfs("whatif --lose b-disk1,c-disk2").contains("no file is lost"));
         hosts.get(2).killStorage();
         try {
             verify("/cold/file");
             first.await("status", status -> status.contains("survives no further failure"));
+            first.await("why /cold/file", why -> why.contains("dead: c-disk1, c-disk2"));
+            String scrub = first.network().tryDbfs("scrub", "/cold/file").err();
+            assertTrue(scrub.contains("4 shards or replicas are damaged or missing"), scrub);
             first.onMount("cmp cold/file " + DiskHost.DISKS + "original");
         } finally {
             hosts.get(2).startStorage();
@@ -183,12 +201,18 @@ final class ErasureCodingIT {
     }
 
     @Test
-    void stoppedNodesAreNamedWhileTheirShardsCount() throws IOException {
+    void stoppedNodesLowerTheToleratedFailures() throws IOException {
         encode();
         hosts.get(2).stopStorage();
         try {
-            first.await("status", status -> status.contains("not responding now: c-disk1, c-disk2\n"));
-            first.await("why /cold/file", why -> why.contains("not responding now: c, c-disk1, c-disk2\n"));
+            first.await(
+                    "status",
+                    status -> status.contains("survives no further failure")
+                            && status.contains("not responding: c-disk1, c-disk2\n"));
+            first.await(
+                    "why /cold/file",
+                    why -> why.contains("4 shards are readable")
+                            && why.contains("counted as failed: c, c-disk1, c-disk2\n"));
         } finally {
             hosts.get(2).startStorage();
         }

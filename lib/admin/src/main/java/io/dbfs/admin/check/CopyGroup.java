@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chunks of a file that have their copies on the same nodes.
  *
- * @param nodes the names of the currently readable nodes, sorted
- * @param hosts of these nodes, each once, sorted
+ * @param nodes the names of the nodes that have an intact copy and are not dead, sorted
+ * @param hosts of those of these nodes that respond, each once, sorted
  * @param missing names of nodes that should have a copy and are dead, sorted
  * @param damaged names of nodes whose copy is damaged and will be replaced, sorted
  * @param verified for each of {@code nodes} a time, in UTC, since which it has verified or written all of these copies;

@@ -56,7 +56,7 @@ public record FileChunks(
         Inode inode = found.inode();
         if (inode.getType() != InodeType.REGULAR) {
             throw CommandFailure.failed(
-                    Quoting.name(path) + ": not a regular file; it is stored entirely in the supernode");
+                    Quoting.name(path) + ": not a regular file, so it has no chunks; name a file instead");
         }
         List<ClusterStatus> clusters = system.statusFromLeader().getClustersList();
         ClusterStatus home = clusters.stream()
@@ -133,16 +133,20 @@ public record FileChunks(
                         .toList();
     }
 
-    /** Returns the number of shards that no node has. */
-    public long absentShards() {
-        return chunks.stream()
-                .filter(ChunkInfo::hasStripe)
-                .map(ChunkInfo::getStripe)
-                .mapToLong(stripe -> ErasureShape.of(stripe).shards()
-                        - stripe.getShardsList().stream()
-                                .map(Shard::getIndex)
-                                .distinct()
-                                .count())
-                .sum();
+    /** Returns the number of shards that no live node has, and of replicas on dead nodes that are not replaced yet. */
+    public long absent() {
+        return chunks.stream().mapToLong(this::absent).sum();
+    }
+
+    private long absent(ChunkInfo chunk) {
+        if (!chunk.hasStripe()) {
+            return chunk.getDeadReplica() ? Math.max(0, replicas - chunk.getReplicasCount()) : 0;
+        }
+        return ErasureShape.of(chunk.getStripe()).shards()
+                - chunk.getStripe().getShardsList().stream()
+                        .filter(shard -> chunk.getReplicasList().contains(shard.getNodeId()))
+                        .map(Shard::getIndex)
+                        .distinct()
+                        .count();
     }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param diskClasses the class of each node that stores chunks, by the node's name
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
- * @param deadVoters the same for those of them that are dead
- * @param unresponsive the names of the nodes that are stopped or not responding, but count as readable until they are dead
+ * @param deadVoters the same for those of them that are dead or not responding
+ * @param unresponsive the names of the nodes that are stopped or not responding, and not yet dead
  * @param nodes the host of each node of the cluster, by the node's name
  * @param zones the zone of each host, of those in a named one
  * @param groups sorted by number of hosts, the most vulnerable first
@@ -139,9 +139,16 @@ public record FileCopyReport(
 
     /** How many hosts or zones may be lost, in a line. */
     public String verdict() {
+        return survival()
+                + (unresponsive.isEmpty()
+                        ? ""
+                        : "; not responding, and counted as failed: " + String.join(", ", unresponsive));
+    }
+
+    private String survival() {
         int tolerated = toleratedHosts();
         if (tolerated < 0) {
-            return "part of the file is unreadable: start any dead nodes, or restore the file from a copy outside DBFS";
+            return "part of the file is unreadable: start any dead or stopped nodes, or restore the file from a copy outside DBFS";
         }
         String losses = fatalLosses().stream()
                 .filter(hosts -> hosts.size() == tolerated + 1)
@@ -154,10 +161,7 @@ public record FileCopyReport(
                         : "; unreadable if these hosts fail"
                                 + (groups.stream().anyMatch(group -> group.shards() != null) ? ", for example: " : ": ")
                                 + losses)
-                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()))
-                + (unresponsive.isEmpty()
-                        ? ""
-                        : "; this includes the nodes that are not responding now: " + String.join(", ", unresponsive));
+                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()));
     }
 
     private static String zoneVerdict(List<String> fatal) {

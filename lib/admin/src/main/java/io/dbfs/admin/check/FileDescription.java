@@ -2,6 +2,7 @@ package io.dbfs.admin.check;
 
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.admin.tree.UsageRow;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.Inode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +33,18 @@ public record FileDescription(
      *
      * @param chunks stored units of data
      * @param inlineBytes small pieces that are in the cluster's metadata
-     * @param copies wanted of each chunk
+     * @param copies wanted of each chunk that is not encoded
+     * @param encodedChunks those of the chunks that are erasure-coded
      */
     public record Contents(
-            String cluster, long version, long bytes, long allocatedBytes, int chunks, long inlineBytes, int copies) {
+            String cluster,
+            long version,
+            long bytes,
+            long allocatedBytes,
+            int chunks,
+            long inlineBytes,
+            int copies,
+            long encodedChunks) {
 
         static Contents of(FileChunks file, UsageRow usage) {
             return new Contents(
@@ -45,7 +54,8 @@ public record FileDescription(
                     usage.allocatedBytes(),
                     file.chunks().size(),
                     file.inlineBytes(),
-                    file.replicas());
+                    file.replicas(),
+                    file.chunks().stream().filter(ChunkInfo::hasStripe).count());
         }
     }
 

@@ -64,10 +64,8 @@ record FileLocator(SystemAccess system) {
                                 node -> DiskClasses.text(node.getDisk().getDiskClass()))),
                 file.inlineBytes(),
                 voters(nodes.values(), node -> true),
-                voters(nodes.values(), node -> node.getHealth() == Health.DEAD),
-                names(nodes.values().stream()
-                        .filter(node -> node.node().getHealth() == Health.SUSPECT)
-                        .toList()),
+                voters(nodes.values(), node -> node.getHealth() == Health.DEAD || node.getHealth() == Health.SUSPECT),
+                names(nodes.values().stream().filter(FileLocator::isSuspect).toList()),
                 hosts(nodes.values()),
                 zones(nodes.values()),
                 List.copyOf(groups.values()),
@@ -138,7 +136,9 @@ record FileLocator(SystemAccess system) {
                 damaged.add(node);
             } else {
                 good.add(node);
-                hostByIndex.putIfAbsent(file.getIndex(), node.node().getHost());
+                if (!isSuspect(node)) {
+                    hostByIndex.putIfAbsent(file.getIndex(), node.node().getHost());
+                }
                 verified.put(
                         name(node),
                         node.verifiedSince(id, written).map(String::valueOf).orElse(CopyGroup.NOT_YET));
@@ -147,6 +147,7 @@ record FileLocator(SystemAccess system) {
         return new CopyGroup(
                 names(good),
                 good.stream()
+                        .filter(node -> !isSuspect(node))
                         .map(node -> node.node().getHost())
                         .distinct()
                         .sorted()
@@ -162,6 +163,10 @@ record FileLocator(SystemAccess system) {
                                 chunk.getStripe().getDataShards(),
                                 hostByIndex.values().stream().sorted().toList())
                         : null);
+    }
+
+    private static boolean isSuspect(NodeScrub node) {
+        return node.node().getHealth() == Health.SUSPECT;
     }
 
     private static List<String> names(List<NodeScrub> nodes) {

@@ -1,5 +1,6 @@
 package io.dbfs.admin.status;
 
+import io.dbfs.admin.tree.EncodedView;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DiskFacts;
 import io.dbfs.proto.GetStatusReply;
@@ -50,8 +51,8 @@ public record Resilience(
                 Math.min(Set.copyOf(hosts).size(), Set.copyOf(metadataHosts).size()),
                 cluster.getReplicas(),
                 fewest == 0 ? cluster.getReplicas() : fewest,
-                cluster.getFigures().getEncodedList().stream()
-                        .mapToInt(group -> group.getState().getFatalHosts() - 1)
+                EncodedView.of(cluster).stream()
+                        .mapToInt(EncodedView::toleratedHosts)
                         .min()
                         .orElse(Integer.MAX_VALUE));
     }

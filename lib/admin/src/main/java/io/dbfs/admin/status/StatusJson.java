@@ -145,7 +145,7 @@ public final class StatusJson {
                 mirror(cluster.getPair()),
                 DiskPolicyView.of(cluster.getFigures().getDisks()),
                 ErasurePolicyView.of(cluster.getFigures().getErasure()),
-                EncodedView.of(cluster.getFigures()),
+                EncodedView.of(cluster),
                 figures == null ? null : figures.getChunksErasureBlocked(),
                 cluster.getClassesList().stream()
                         .map(space -> new ClassView(
