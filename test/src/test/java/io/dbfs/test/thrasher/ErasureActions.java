@@ -9,29 +9,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Aims faults at the conversions of erasure coding, which the random ones rarely hit before the kernel has flushed the shards. */
+/** Aims faults at the conversions of erasure coding, which the random ones rarely hit before the shards are synced. */
 record ErasureActions(Thrasher run, Dice dice) {
     private static final String DIRECTORY = Workspace.PARENT + "/encoded";
     private static final String CHECKSUMS = "sha256sum ." + DIRECTORY + "/*";
 
     void encodeAndConvert() {
         ClientMount writer = run.clients().mounts().get(0);
-        ErasureShape shape = setShape();
+        run.admin().run("cluster set " + Site.MAIN + " --yes --erasure off");
         String file = writeToMainCluster(writer);
         String written = shell(writer, CHECKSUMS);
+        ErasureShape shape = suitableShape();
+        List<Site.Server> nodes = run.site().runningNodes().stream()
+                .filter(node -> node.group().equals(Site.MAIN))
+                .toList();
+        StalledSyncs.during(nodes, () -> {
+            run.journal().print("  the syncs of chunks hang");
+            setShape(shape);
+            // A node that did not wait for the syncs would commit its shards in this time.
+            dice.idle(8_000, 12_000);
+        });
+        new Faults(run, new Round(), dice.split()).blackout();
+        verify(written);
         run.tasks().await(file + " is encoded", () -> {
             String report = run.admin().run("why " + file);
             return report.contains(shape + " shards") ? List.of() : List.of(report);
         });
-        // The replicas are deleted within the next heartbeats.
-        dice.idle(2_000, 6_000);
-        new Faults(run, new Round(), dice.split()).blackout();
-        verify(written);
         run.checks().all();
         run.round(Action.ERASURE.label(), Site.MAIN, Set.of(), round -> {
             run.admin().run("cluster set " + Site.MAIN + " --yes --erasure off");
             dice.idle(0, 12_000);
-            ErasureShape unused = setShape();
+            setShape(suitableShape());
             dice.idle(5_000, 12_000);
         });
         verify(written);
@@ -39,14 +47,16 @@ record ErasureActions(Thrasher run, Dice dice) {
         run.checks().contents();
     }
 
-    private ErasureShape setShape() {
+    private ErasureShape suitableShape() {
         Shape settings = run.site().shape();
-        ErasureShape shape = dice.oneOf(settings.erasureShapes().stream()
+        return dice.oneOf(settings.erasureShapes().stream()
                 .flatMap(text -> ErasureShape.parse(text).stream())
                 .filter(known -> known.suits(settings.chunkKibibytes() << 10))
                 .toList());
+    }
+
+    private void setShape(ErasureShape shape) {
         run.admin().run("cluster set " + Site.MAIN + " --yes --after 1s --erasure " + shape);
-        return shape;
     }
 
     /** The other clusters may have too few hosts for a shape. */
