@@ -53,6 +53,8 @@ final class EarlyExpiryTest {
                 .setUsableFreeBytes(500);
         ClusterStatus.Builder cluster = cluster(0, 400).addNodes(node.build()).addNodes(node.setDrains(true));
         assertEquals(Shortage.NONE, EarlyExpiry.shortage(cluster.build()));
+        cluster.getNodesBuilder(0).setUsableFreeBytes(30);
+        assertEquals(Shortage.SHORT, EarlyExpiry.shortage(cluster.build()), "only the remaining node takes writes");
     }
 
     @Test

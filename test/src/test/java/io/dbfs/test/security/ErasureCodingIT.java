@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.HostNetwork;
@@ -213,6 +215,13 @@ final class ErasureCodingIT {
                     "why /cold/file",
                     why -> why.contains("4 shards are readable")
                             && why.contains("counted as failed: c, c-disk1, c-disk2\n"));
+            JsonObject report =
+                    JsonParser.parseString(first.dbfs("why /cold/file --json")).getAsJsonObject();
+            assertEquals(0, report.getAsJsonArray("dead_voters").size());
+            assertEquals(1, report.getAsJsonArray("unresponsive_voters").size());
+            JsonObject group = report.getAsJsonArray("groups").get(0).getAsJsonObject();
+            assertEquals(3, group.getAsJsonArray("hosts").size());
+            assertEquals(2, group.getAsJsonArray("responding_hosts").size());
         } finally {
             hosts.get(2).startStorage();
         }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * the time in which a chunk is written but not durable. Closing kills the processes, so that the syncs never happen.
  */
 final class StalledSyncs implements AutoCloseable {
-    private static final Duration ATTACH_WITHIN = Duration.ofMinutes(1);
+    private static final Duration TRACER_TIMEOUT = Duration.ofMinutes(1);
 
     private final List<ProcessHandle> processes;
     private final Process tracer;
@@ -73,7 +73,7 @@ final class StalledSyncs implements AutoCloseable {
     }
 
     private void awaitAttached(List<String> threads) {
-        Await.until("strace is attached", ATTACH_WITHIN, () -> !tracer.isAlive() || isAttached(threads));
+        Await.until("strace is attached", TRACER_TIMEOUT, () -> !tracer.isAlive() || isAttached(threads));
         assertTrue(tracer.isAlive(), () -> tracer.errorReader().lines().collect(Collectors.joining("\n")));
     }
 
@@ -90,6 +90,7 @@ final class StalledSyncs implements AutoCloseable {
     public void close() {
         processes.forEach(ProcessHandle::destroyForcibly);
         // A killed process cannot exit while strace delays one of its threads.
-        tracer.destroyForcibly().onExit().join();
+        tracer.destroyForcibly();
+        Await.until("strace has exited", TRACER_TIMEOUT, () -> !tracer.isAlive());
     }
 }

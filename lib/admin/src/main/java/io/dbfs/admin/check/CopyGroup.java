@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Chunks of a file that have their copies on the same nodes.
  *
  * @param nodes the names of the nodes that have an intact copy and are not dead, sorted
- * @param hosts of those of these nodes that respond, each once, sorted
+ * @param hosts of these nodes, each once, sorted
+ * @param respondingHosts the same for those of these nodes that respond
  * @param missing names of nodes that should have a copy and are dead, sorted
  * @param damaged names of nodes whose copy is damaged and will be replaced, sorted
  * @param verified for each of {@code nodes} a time, in UTC, since which it has verified or written all of these copies;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record CopyGroup(
         List<String> nodes,
         List<String> hosts,
+        List<String> respondingHosts,
         List<String> missing,
         List<String> damaged,
         Map<String, String> verified,
@@ -39,7 +41,15 @@ public record CopyGroup(
         other.verified.forEach((node, time) ->
                 earliest.merge(node, time, (one, another) -> one.compareTo(another) <= 0 ? one : another));
         return new CopyGroup(
-                nodes, hosts, missing, damaged, earliest, chunks + other.chunks, bytes + other.bytes, shards);
+                nodes,
+                hosts,
+                respondingHosts,
+                missing,
+                damaged,
+                earliest,
+                chunks + other.chunks,
+                bytes + other.bytes,
+                shards);
     }
 
     /**
@@ -58,7 +68,7 @@ public record CopyGroup(
     /** Returns one of the smallest sets of hosts whose failure makes the chunks unreadable. */
     List<String> fatalHosts() {
         if (shards == null) {
-            return hosts;
+            return respondingHosts;
         }
         List<String> holders = shards.hosts();
         return holders.stream()
@@ -71,7 +81,7 @@ public record CopyGroup(
 
     boolean isLostWith(Predicate<String> failedHosts) {
         return shards == null
-                ? hosts.stream().allMatch(failedHosts)
+                ? respondingHosts.stream().allMatch(failedHosts)
                 : shards.hosts().stream().filter(failedHosts.negate()).count() < shards.needed();
     }
 }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param diskClasses the class of each node that stores chunks, by the node's name
  * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
  * @param voters hosts of the cluster's voting nodes, one for each
- * @param deadVoters the same for those of them that are dead or not responding
+ * @param deadVoters the same for those of them that are dead
+ * @param unresponsiveVoters the same for those of them that are stopped or not responding, and not yet dead
  * @param unresponsive the names of the nodes that are stopped or not responding, and not yet dead
  * @param nodes the host of each node of the cluster, by the node's name
  * @param zones the zone of each host, of those in a named one
@@ -40,6 +41,7 @@ public record FileCopyReport(
         long inlineBytes,
         List<String> voters,
         List<String> deadVoters,
+        List<String> unresponsiveVoters,
         List<String> unresponsive,
         Map<String, String> nodes,
         Map<String, String> zones,
@@ -66,6 +68,7 @@ public record FileCopyReport(
                 inlineBytes,
                 voters,
                 deadVoters,
+                unresponsiveVoters,
                 unresponsive,
                 nodes,
                 zones,
@@ -111,11 +114,12 @@ public record FileCopyReport(
 
     private long runningVoters(Predicate<String> hosts) {
         return voters.stream().filter(hosts).count()
-                - deadVoters.stream().filter(hosts).count();
+                - deadVoters.stream().filter(hosts).count()
+                - unresponsiveVoters.stream().filter(hosts).count();
     }
 
     private long spareVoters() {
-        return (voters.size() - 1L) / 2 - deadVoters.size();
+        return (voters.size() - 1L) / 2 - deadVoters.size() - unresponsiveVoters.size();
     }
 
     /** The named zones whose loss would make a part of the file unreadable, sorted. */

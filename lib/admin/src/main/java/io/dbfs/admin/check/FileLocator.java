@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks the supernode, a file's cluster and its nodes where the file is. */
 record FileLocator(SystemAccess system) {
@@ -64,7 +65,8 @@ record FileLocator(SystemAccess system) {
                                 node -> DiskClasses.text(node.getDisk().getDiskClass()))),
                 file.inlineBytes(),
                 voters(nodes.values(), node -> true),
-                voters(nodes.values(), node -> node.getHealth() == Health.DEAD || node.getHealth() == Health.SUSPECT),
+                voters(nodes.values(), node -> node.getHealth() == Health.DEAD),
+                voters(nodes.values(), node -> node.getHealth() == Health.SUSPECT),
                 names(nodes.values().stream().filter(FileLocator::isSuspect).toList()),
                 hosts(nodes.values()),
                 zones(nodes.values()),
@@ -146,12 +148,8 @@ record FileLocator(SystemAccess system) {
         }
         return new CopyGroup(
                 names(good),
-                good.stream()
-                        .filter(node -> !isSuspect(node))
-                        .map(node -> node.node().getHost())
-                        .distinct()
-                        .sorted()
-                        .toList(),
+                distinctHosts(good.stream()),
+                distinctHosts(good.stream().filter(node -> !isSuspect(node))),
                 names(dead),
                 names(damaged),
                 verified,
@@ -163,6 +161,10 @@ record FileLocator(SystemAccess system) {
                                 chunk.getStripe().getDataShards(),
                                 hostByIndex.values().stream().sorted().toList())
                         : null);
+    }
+
+    private static List<String> distinctHosts(Stream<NodeScrub> nodes) {
+        return nodes.map(node -> node.node().getHost()).distinct().sorted().toList();
     }
 
     private static boolean isSuspect(NodeScrub node) {

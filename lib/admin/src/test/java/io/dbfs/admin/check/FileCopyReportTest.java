@@ -11,14 +11,16 @@ class FileCopyReportTest {
     private static final Map<String, String> ZONES = Map.of("a", "x", "b", "x", "c", "y", "d", "z");
 
     private static CopyGroup on(String... hosts) {
-        return new CopyGroup(List.of(hosts), List.of(hosts), List.of(), List.of(), Map.of(), 1, 100, null);
+        return new CopyGroup(
+                List.of(hosts), List.of(hosts), List.of(hosts), List.of(), List.of(), Map.of(), 1, 100, null);
     }
 
     private static FileCopyReport report(String voters, CopyGroup... groups) {
-        return report(voters, List.of(), groups);
+        return report(voters, List.of(), List.of(), groups);
     }
 
-    private static FileCopyReport report(String voters, List<String> dead, CopyGroup... groups) {
+    private static FileCopyReport report(
+            String voters, List<String> dead, List<String> unresponsive, CopyGroup... groups) {
         return new FileCopyReport(
                 "/a",
                 5,
@@ -31,6 +33,7 @@ class FileCopyReportTest {
                 0,
                 List.of(voters.split("")),
                 dead,
+                unresponsive,
                 List.of(),
                 Map.of("n1", "a", "n5", "e"),
                 ZONES,
@@ -76,6 +79,7 @@ class FileCopyReportTest {
         return new CopyGroup(
                 each,
                 each.stream().distinct().toList(),
+                each.stream().distinct().toList(),
                 List.of(),
                 List.of(),
                 Map.of(),
@@ -95,10 +99,20 @@ class FileCopyReportTest {
 
     @Test
     void deadVotersLowerTheTolerance() {
-        FileCopyReport report = report("acd", List.of("d"), on("a", "c"));
+        FileCopyReport report = report("acd", List.of("d"), List.of(), on("a", "c"));
         assertEquals(0, report.toleratedHosts());
         assertEquals(List.of("x", "y"), report.fatalZones());
         assertTrue(report.verdict().contains("quorum"), report.verdict());
-        assertEquals(1, report("abcde", List.of("e")).toleratedHosts());
+        assertEquals(1, report("abcde", List.of("e"), List.of()).toleratedHosts());
+    }
+
+    @Test
+    void unresponsiveNodesLowerTheTolerance() {
+        assertEquals(1, report("abcde", List.of(), List.of("e")).toleratedHosts());
+        assertEquals(0, report("abcde", List.of("d"), List.of("e")).toleratedHosts());
+        List<String> both = List.of("a", "c");
+        CopyGroup oneStopped = new CopyGroup(both, both, List.of("a"), List.of(), List.of(), Map.of(), 1, 100, null);
+        assertEquals(0, report("abcde", oneStopped).toleratedHosts());
+        assertEquals(List.of("x"), report("acd", oneStopped).fatalZones());
     }
 }
