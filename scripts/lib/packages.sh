@@ -49,7 +49,7 @@ has_library() { [[ -n $(compgen -G "/lib/*/$1" || compgen -G "/usr/lib/*/$1" || 
 
 has_libfuse2() { has_library libfuse.so.2; }
 
-# missing_packages [run|build|erasure|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
+# missing_packages [run|build|erasure|test|programs|bench|hosts|nfs|samba|migration|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
@@ -103,6 +103,16 @@ missing_packages() {
         command -v nfs-cp >/dev/null || echo libnfs-utils
         command -v ganesha.nfsd >/dev/null || echo nfs-ganesha
         compgen -G '/usr/lib/*/ganesha/libfsalvfs.so' >/dev/null || echo nfs-ganesha-vfs
+        ;;
+      samba)
+        [[ -x /usr/sbin/smbd ]] || echo samba
+        compgen -G '/usr/lib/*/samba/vfs/fruit.so' >/dev/null || echo samba-vfs-modules
+        command -v smbclient >/dev/null || echo smbclient
+        [[ -d /usr/lib/python3/dist-packages/impacket ]] || echo python3-impacket
+        ;;
+      migration)
+        command -v rsync >/dev/null || echo rsync
+        command -v fpsync >/dev/null || echo fpart
         ;;
       packages)
         command -v debootstrap >/dev/null || echo debootstrap
@@ -196,7 +206,7 @@ missing_programs() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || echo postgresql
 }
 
-# require_packages [run|build|erasure|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
+# require_packages [run|build|erasure|test|programs|bench|hosts|nfs|samba|migration|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
 # Sets JAVA_HOME, with a compiler if something is to be built.
 require_packages() {
   local missing compiler=''

@@ -57,7 +57,9 @@ STEPS = {
     "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
     "quickstart": Step("the quick start of the README, in a new clone of the current commit",
                        scripts("systemd-test from_readme"), uses_host_ports=True),
-    "nfs": Step("a mount exported over NFS, with the NFS server killed during a copy", scripts("nfs")),
+    "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
+    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions", scripts("samba")),
+    "nfs": Step("a mount exported over NFS: locks, and a server that is killed during a copy", scripts("nfs")),
     "kubernetes": Step("a three-host Kubernetes cluster; skipped without Kubernetes and micromamba",
                        scripts("kubernetes-test")),
 }

@@ -228,8 +228,8 @@ final class SuiteIT {
 
     /** Each step only notes that it has run. */
     private void addSteps() throws IOException {
-        String scripts =
-                "s3 backups sdks programs nfs hosts upgrade packages-test machines systemd-test container-test";
+        String scripts = "s3 backups sdks programs nfs samba migration hosts upgrade packages-test machines"
+                + " systemd-test container-test";
         for (String name : scripts.split(" ", -1)) {
             checkout.addScript("scripts/system-tests/" + name, "echo " + name + " >>../ran");
         }
