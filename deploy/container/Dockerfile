@@ -7,8 +7,9 @@ ARG BASE=debian:12-slim
 FROM ${BASE}
 ARG PACKAGE
 COPY ${PACKAGE} /tmp/dbfs.deb
+# The Helm chart calls the Kubernetes API with curl.
 RUN apt-get update \
-  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/dbfs.deb restic openssh-client \
+  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/dbfs.deb curl restic openssh-client \
   && apt-get clean \
   && rm -rf /tmp/dbfs.deb /var/lib/apt/lists/*
 # Everything that it writes: configuration and certificates, data. /tmp can be a tmpfs, and all else read-only.

@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # The supernode has the schedule. Each job only runs the backups that are due.
 apiVersion: batch/v1
 kind: CronJob

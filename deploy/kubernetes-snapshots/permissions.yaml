@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # The snapshotter updates the state of snapshots, and the provisioner reads them to restore volumes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # Adds the sidecar that turns VolumeSnapshot objects into calls of the driver.
 apiVersion: apps/v1
 kind: Deployment

@@ -1,10 +1,11 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: dbfs
   namespace: dbfs
 data:
-  # A storage node's file; POD and HOST are replaced.
+  # The file of a storage node, in which node.sh replaces POD and HOST.
   node.yaml: |
     role: node
     cluster: main
@@ -20,22 +21,41 @@ data:
     security: /etc/dbfs/security
     s3: 0.0.0.0:7900
     s3_names: [dbfs-s3.dbfs.svc, dbfs-s3.dbfs.svc.cluster.local]
-  # The first supernode process begins the system, with its certificate authority: then there is no token yet. All others join it, and so
-  # does the first one if it has lost its volume. Each of them has to be added once.
+  supernode.yaml: |
+    # Begin of generated keys, which are replaced at each start.
+    # End of generated keys.
   supernode.sh: |
+    # The first supernode process creates the system, because there is no token yet. All others join it, and so does the
+    # first one if it has lost its volume.
     set -eu
-    [ ! -e /etc/dbfs/supernode.yaml ] || exit 0
-    address=$POD.dbfs-supernode.dbfs.svc
-    case $POD in
-      *-0) [ -e /token/token ] || exec dbfs init --no-start --name "$POD" --address "$address" ;;
-    esac
-    until [ -e /token/token ]; do sleep 2; done
-    dbfs join - --no-start --name "$POD" --address "$address" < /token/token
-  # A pod that starts on another host says so. The first node begins the cluster.
+    address="$POD.dbfs-supernode.dbfs.svc"
+    encrypt='false'
+    file=/etc/dbfs/supernode.yaml
+    
+    enroll() {
+      if [ "$POD" != dbfs-supernode-0 ] || [ -e /token/token ]; then
+        until [ -e /token/token ]; do sleep 2; done
+        dbfs join - --no-start "$@" < /token/token
+      elif [ "$encrypt" = true ]; then
+        # The recovery key must stay out of the log. The setup container replaces it, and stores the new one.
+        dbfs init --no-start --encrypt "$@" > /dev/null
+      else
+        dbfs init --no-start "$@"
+      fi
+    }
+    
+    [ "$encrypt" = false ] || set -- --key-file /key/key
+    [ -e $file ] || enroll --name "$POD" --address "$address" "$@"
+    sed '/^# Begin of generated keys/,/^# End of generated keys/d; \|^key_file: /key/key$|d' $file |
+      cat - /configuration/supernode.yaml > $file.new
+    sync $file.new
+    mv $file.new $file
   node.sh: |
+    # The file is written at each start, because the pod may be on another host. The first node creates the cluster.
     set -eu
+    address="$POD.dbfs-node.dbfs.svc"
     sed "s/POD/$POD/; s/HOST/$HOST/" /configuration/node.yaml > /etc/dbfs/disk1.yaml
-    case $POD in *-0) echo "members: [$POD.dbfs-node.dbfs.svc:7500]" >> /etc/dbfs/disk1.yaml ;; esac
+    case $POD in *-0) echo "members: [$address:7500]" >> /etc/dbfs/disk1.yaml ;; esac
     # Each volume below /disks is a further disk. Kubernetes starts the pod only when all of them are mounted.
     [ ! -d /disks ] || echo disks: >> /etc/dbfs/disk1.yaml
     for volume in /disks/*; do
@@ -44,14 +64,13 @@ data:
       case $name in hdd*) class=hdd: ;; ssd*) class=ssd: ;; *) class= ;; esac
       echo "  - $POD-$name=$class$volume/dbfs" >> /etc/dbfs/disk1.yaml
       for directory in /var/lib/dbfs/disk1 "$volume/dbfs"; do
-        mkdir -p -m 700 "$directory" && touch "$directory/LOCK" || echo "$directory stays out of service" >&2
+        (umask 077 && mkdir -p "$directory") && touch "$directory/LOCK" || echo "$directory stays out of service" >&2
       done
     done
-    [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$POD" --address "$POD.dbfs-node.dbfs.svc" < /token/token
-  # What mounts.
+    [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$POD" --address "$address" < /token/token
   mount.sh: |
     set -eu
-    directory=/var/lib/kubelet/plugins/csi.dbfs.io/mount
+    directory='/var/lib/kubelet/plugins/csi.dbfs.io/mount'
     # The previous pod may have left a dead mount, on which mkdir fails. The mount container replaces it.
     grep -qF " $directory " /proc/self/mounts || mkdir -p "$directory"
     [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$NAME" --address "$ADDRESS" < /token/token

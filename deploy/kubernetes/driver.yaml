@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # On each host: the storage driver, which gives directories of the host's mount to containers. It can restart at any time.
 apiVersion: apps/v1
 kind: DaemonSet
@@ -42,11 +43,11 @@ spec:
                 fieldRef:
                   fieldPath: spec.nodeName
           resources:
+            limits:
+              memory: 512Mi
             requests:
               cpu: 10m
               memory: 256Mi
-            limits:
-              memory: 512Mi
           securityContext:
             privileged: true
             readOnlyRootFilesystem: true

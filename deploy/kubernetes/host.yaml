@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # On each host: the mount. A new pod takes it over from the old one through dbfs-keeper, and the pods that use volumes only pause.
 apiVersion: apps/v1
 kind: DaemonSet
@@ -54,17 +55,21 @@ spec:
       containers:
         - name: mount
           image: dbfs
-          args: [mount, --host-keeper, /keeper/socket, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
+          args:
+            - mount
+            - --host-keeper
+            - /keeper/socket
+            - /var/lib/kubelet/plugins/csi.dbfs.io/mount
           readinessProbe:
             # The record shows that it is this pod's daemon that serves the mount.
             exec:
               command: [sh, -c, "test -e /run/dbfs/*.json && mountpoint -q /var/lib/kubelet/plugins/csi.dbfs.io/mount"]
             timeoutSeconds: 5
           resources:
+            limits:
+              memory: 768Mi
             requests:
               cpu: 250m
-              memory: 768Mi
-            limits:
               memory: 768Mi
           securityContext:
             privileged: true

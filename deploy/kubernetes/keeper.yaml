@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # On each host: the host keeper, which holds the mount and its unflushed changes while the pod of dbfs-host is replaced or restarted.
 apiVersion: apps/v1
 kind: DaemonSet
@@ -27,11 +28,11 @@ spec:
           image: dbfs
           args: [host-keeper, /keeper/socket]
           resources:
+            limits:
+              memory: 256Mi
             requests:
               cpu: 10m
               memory: 128Mi
-            limits:
-              memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

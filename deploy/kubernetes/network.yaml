@@ -1,3 +1,4 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
 # Servers are called by what belongs to DBFS, from no other pods. Hosts outside of Kubernetes that mount need a rule of their own.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,15 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: dbfs-node
+  namespace: dbfs
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: dbfs-node
+---
 # Its volumes need a storage class of local disks, which DBFS replicates.
 apiVersion: v1
 kind: Service
@@ -19,17 +31,6 @@ spec:
     - name: wire
       port: 7501
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: dbfs-node
-  namespace: dbfs
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: dbfs-node
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -46,6 +47,8 @@ spec:
       labels:
         app.kubernetes.io/name: dbfs-node
         app.kubernetes.io/part-of: dbfs
+      annotations:
+        dbfs.io/configuration: "e87901503e266a0c"
     spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
@@ -72,7 +75,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
-          securityContext: &restricted
+          securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
@@ -115,12 +118,16 @@ spec:
             periodSeconds: 30
             failureThreshold: 4
           resources:
+            limits:
+              memory: 1Gi
             requests:
               cpu: 500m
               memory: 1Gi
-            limits:
-              memory: 1Gi
-          securityContext: *restricted
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
           volumeMounts:
             - name: data
               mountPath: /etc/dbfs
@@ -141,7 +148,7 @@ spec:
           emptyDir: {}
   volumeClaimTemplates:
     - metadata:
-        name: data
+        name: "data"
       spec:
         accessModes: [ReadWriteOnce]
         resources:

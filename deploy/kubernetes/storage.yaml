@@ -1,3 +1,13 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: dbfs
+provisioner: csi.dbfs.io
+reclaimPolicy: Delete
+volumeBindingMode: Immediate
+allowVolumeExpansion: true
+---
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:
@@ -10,12 +20,3 @@ spec:
   fsGroupPolicy: File
   # Mounts are renewed in running containers when the host's mount has been.
   requiresRepublish: true
----
-apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata:
-  name: dbfs
-provisioner: csi.dbfs.io
-reclaimPolicy: Delete
-volumeBindingMode: Immediate
-allowVolumeExpansion: true

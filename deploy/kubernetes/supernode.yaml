@@ -1,3 +1,15 @@
+# Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: dbfs-supernode
+  namespace: dbfs
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: dbfs-supernode
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,17 +30,6 @@ spec:
     - name: wire
       port: 7401
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: dbfs-supernode
-  namespace: dbfs
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: dbfs-supernode
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -45,6 +46,8 @@ spec:
       labels:
         app.kubernetes.io/name: dbfs-supernode
         app.kubernetes.io/part-of: dbfs
+      annotations:
+        dbfs.io/configuration: "bfa86d2f7c9a1edd"
     spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
@@ -67,7 +70,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-          securityContext: &restricted
+          securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
@@ -110,12 +113,16 @@ spec:
             periodSeconds: 30
             failureThreshold: 4
           resources:
+            limits:
+              memory: 768Mi
             requests:
               cpu: 250m
               memory: 768Mi
-            limits:
-              memory: 768Mi
-          securityContext: *restricted
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
           volumeMounts:
             - name: data
               mountPath: /etc/dbfs
@@ -132,13 +139,13 @@ spec:
         - name: token
           secret:
             secretName: dbfs-supernode-token
-            # The first process starts without: it makes the tokens.
+            # The first process starts without a token, because it creates them.
             optional: true
         - name: temporary
           emptyDir: {}
   volumeClaimTemplates:
     - metadata:
-        name: data
+        name: "data"
       spec:
         accessModes: [ReadWriteOnce]
         resources:

@@ -137,6 +137,9 @@ missing_packages() {
       kubernetes)
         command -v containerd >/dev/null || echo containerd
         [[ -x /usr/lib/cni/bridge ]] || echo containernetworking-plugins
+        command -v curl >/dev/null || echo curl
+        command -v openssl >/dev/null || echo openssl
+        command -v mkfs.ext4 >/dev/null || echo e2fsprogs
         command -v jq >/dev/null || echo jq
         ;;
       clocks) compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || echo libfaketime ;;

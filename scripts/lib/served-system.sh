@@ -102,7 +102,7 @@ while_held() {
   read -r -a arguments <<<"$1"
   coproc holder { client "${arguments[@]}"; }
   pid=$holder_PID input=${holder[1]}
-  read -r reply <&"${holder[0]}" || true
+  read -r -t $((60 * patience)) reply <&"${holder[0]}" || true
   [[ $reply == held ]] || die "$program: $1: expected 'held', but got: $reply"
   "${@:2}"
   exec {input}>&-

@@ -49,6 +49,8 @@ STEPS = {
                      scripts("packages-test"), uses_host_ports=True),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
                  scripts("sdks"), uses_host_ports=True),
+    "clusters": Step("a second cluster of storage nodes, on Debian machines with systemd",
+                     scripts("systemd-test second_cluster")),
     "machines": Step("an installation on three Debian machines, one of which is lost and replaced",
                      scripts("machines")),
     "browser": Step("the web console in Chromium, with screenshots in test/target", ["scripts/test --tag browser"]),
@@ -58,10 +60,12 @@ STEPS = {
     "quickstart": Step("the quick start of the README, in a new clone of the current commit",
                        scripts("systemd-test from_readme"), uses_host_ports=True),
     "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
-    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions", scripts("samba")),
+    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions",
+                  scripts("samba", "systemd-test file_servers")),
     "nfs": Step("a mount exported over NFS: locks, and a server that is killed during a copy", scripts("nfs")),
     "kubernetes": Step("a three-host Kubernetes cluster; skipped without Kubernetes and micromamba",
                        scripts("kubernetes-test")),
+    "helm": Step("helm install, upgrade and uninstall in such a cluster", scripts("kubernetes-test helm")),
 }
 # The steps spend much of their time waiting for timeouts, downloads and single threads.
 STEPS_AT_ONCE = 2
@@ -109,7 +113,7 @@ def run(name: str, is_over: Callable[[], bool]) -> Result:
 
 def may_overlap(first: str, second: str) -> bool:
     """Kubernetes and the parts of scripts/explore need the whole host. So does the upgrade, which measures stalls."""
-    if not {first, second} <= STEPS.keys() - {"kubernetes", "upgrade"}:
+    if not {first, second} <= STEPS.keys() - {"kubernetes", "helm", "upgrade"}:
         return False
     return not (STEPS[first].uses_host_ports and STEPS[second].uses_host_ports)
 

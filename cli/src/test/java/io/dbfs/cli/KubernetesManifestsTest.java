@@ -37,7 +37,7 @@ final class KubernetesManifestsTest {
     private static final Path MANIFESTS = Path.of("../deploy/kubernetes");
     private static final Path SNAPSHOT_OVERLAY = Path.of("../deploy/kubernetes-snapshots");
     /** A command in a script, up to what the shell reads itself. */
-    private static final Pattern COMMAND = Pattern.compile("\\bdbfs ([a-z][^<;&|]*)");
+    private static final Pattern COMMAND = Pattern.compile("\\bdbfs ([a-z][^<>;&|\\n]*)");
 
     private static final List<JsonObject> OBJECTS = new ArrayList<>();
 
@@ -103,7 +103,11 @@ final class KubernetesManifestsTest {
                 });
         assertTrue(commands.size() > 8, commands::toString);
         for (String command : commands) {
-            Dbfs.commandLine().parseArgs(command.replace("\"", "").strip().split(" +"));
+            Dbfs.commandLine()
+                    .parseArgs(command.replace("\"$@\"", "")
+                            .replace("\"", "")
+                            .strip()
+                            .split(" +"));
         }
     }
 

@@ -18,9 +18,6 @@ import java.util.List;
  * @param disks the disks for chunks; if there are none, the chunks are stored below {@code data}
  */
 public record HostPlan(String name, String address, int port, Path config, Path data, List<DiskArgument> disks) {
-    /** Name of the cluster that {@code dbfs init} makes. */
-    static final String CLUSTER = "main";
-
     private static final int NODE_OFFSET = 100;
 
     SecurityDirectory security() {
@@ -70,11 +67,11 @@ public record HostPlan(String name, String address, int port, Path config, Path 
     }
 
     String firstNodeText(List<String> supernodes, int replicas) {
-        return joiningNodeText(supernodes, replicas) + "members: " + YamlAddresses.list(List.of(node())) + "\n";
+        return nodeText(new ClusterChoice(ClusterChoice.Kind.NEW, ClusterChoice.DEFAULT.name()), supernodes, replicas);
     }
 
     /** @param replicas the number of replicas in the cluster */
-    String joiningNodeText(List<String> supernodes, int replicas) {
+    String nodeText(ClusterChoice cluster, List<String> supernodes, int replicas) {
         int minReplicas = Math.min(replicas, LeaderSettings.DEFAULTS.minReplicas());
         return """
                 role: node
@@ -86,7 +83,7 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                 data: %s
                 security: %s
                 """.formatted(
-                                CLUSTER,
+                                cluster.name(),
                                 name,
                                 YamlAddresses.value(node()),
                                 anyAddress(port + NODE_OFFSET),
@@ -96,7 +93,10 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                 + (disks.isEmpty() ? "" : "chunks: false\n")
                 + (replicas == LeaderSettings.DEFAULTS.replicas()
                         ? ""
-                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n");
+                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n")
+                + (cluster.kind() == ClusterChoice.Kind.NEW
+                        ? "members: " + YamlAddresses.list(List.of(node())) + "\n"
+                        : "");
     }
 
     String clientText(List<String> supernodes) {

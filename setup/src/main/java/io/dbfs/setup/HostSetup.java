@@ -140,16 +140,9 @@ public final class HostSetup {
     }
 
     /** Obtains the certificates and sets up the services for the roles that a token grants. */
-    public void join(JoinToken token) throws IOException {
+    public void join(JoinToken token, ClusterChoice cluster) throws IOException {
         boolean stores = token.roles().contains(Role.NODE);
-        if (mountPoint != null && !token.roles().contains(Role.MOUNT)) {
-            throw CommandFailure.usage(
-                    "--mount: the token does not grant the role mount (expected: a token from dbfs token create --role mount)");
-        }
-        if (!stores && !plan.disks().isEmpty()) {
-            throw CommandFailure.usage(
-                    "--disk: the token does not grant the role node (expected: a token from dbfs token create --role node,mount)");
-        }
+        requireApplicableOptions(token, cluster);
         if (stores || token.roles().contains(Role.SUPERNODE)) {
             requireUsableData();
         }
@@ -174,6 +167,7 @@ public final class HostSetup {
                         supernodes.stream(), Stream.of(plan.supernode()).filter(own -> runsSupernode))
                 .distinct()
                 .toList();
+        String nodeText = stores && Files.notExists(plan.nodeFile()) ? nodeText(cluster, supernodes, known) : "";
         files.write(plan.clientFile(), plan.clientText(known));
         if (runsSupernode) {
             write(supernode, plan.joiningSupernodeText() + key.yaml());
@@ -184,7 +178,7 @@ public final class HostSetup {
             }
         }
         if (stores) {
-            write(node, Files.exists(plan.nodeFile()) ? "" : plan.joiningNodeText(known, replicas(supernodes)));
+            write(node, nodeText);
             List<DiskConfig> disks = configureDisks();
             if (starts) {
                 startNode(disks);
@@ -201,6 +195,26 @@ public final class HostSetup {
         }
         if (token.roles().contains(Role.MOUNT)) {
             printMountHint();
+        }
+    }
+
+    private void requireApplicableOptions(JoinToken token, ClusterChoice cluster) {
+        if (mountPoint != null && !token.roles().contains(Role.MOUNT)) {
+            throw CommandFailure.usage(
+                    "--mount: the token does not grant the role mount (expected: a token from dbfs token create --role mount)");
+        }
+        if (!token.roles().contains(Role.NODE)
+                && (cluster.isGiven() || !plan.disks().isEmpty())) {
+            throw CommandFailure.usage(
+                    (cluster.isGiven() ? cluster.option() : "--disk")
+                            + ": the token does not grant the role node (expected: a token from dbfs token create --role node,mount)");
+        }
+        if (cluster.isGiven() && Files.exists(plan.nodeFile())) {
+            String current = NodeSettings.read(plan.nodeFile()).self().cluster();
+            if (!current.equals(cluster.name())) {
+                throw CommandFailure.usage(cluster.option() + ": this host already belongs to cluster " + current
+                        + "; to move it, run dbfs leave first");
+            }
         }
     }
 
@@ -259,20 +273,21 @@ public final class HostSetup {
         return NodeSettings.read(plan.nodeFile()).self().address().api();
     }
 
-    /** Returns the number of replicas of the cluster that this host's node joins. */
-    private int replicas(List<String> supernodes) throws IOException {
-        int usual = LeaderSettings.DEFAULTS.replicas();
+    /** Returns the configuration of a new node, after checking its cluster against those of the system. */
+    private String nodeText(ClusterChoice cluster, List<String> supernodes, List<String> known) throws IOException {
+        int replicas = LeaderSettings.DEFAULTS.replicas();
         try (AdminClient admin =
                 new AdminClient(supernodes, QUERY_TIMEOUT, plan.security().open(Role.NODE))) {
-            return admin.clusters().stream()
-                    .filter(cluster -> cluster.getName().equals(HostPlan.CLUSTER) && cluster.getReplicas() > 0)
-                    .map(ClusterStatus::getReplicas)
-                    .findFirst()
-                    .orElse(usual);
-        } catch (CommandFailure unreachable) {
-            LOG.warn("assuming {} replicas, because the status is not available: {}", usual, unreachable.getMessage());
-            return usual;
+            List<ClusterStatus> clusters = admin.clusters();
+            cluster.requirePossible(clusters);
+            replicas = cluster.replicas(clusters);
+        } catch (CommandFailure failure) {
+            if (cluster.isGiven()) {
+                throw failure;
+            }
+            LOG.warn("assuming {} replicas, because the status is not available: {}", replicas, failure.getMessage());
         }
+        return plan.nodeText(cluster, known, replicas);
     }
 
     /**

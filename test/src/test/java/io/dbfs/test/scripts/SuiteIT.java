@@ -196,7 +196,7 @@ final class SuiteIT {
                 "test ! -e ../block || { touch ../blocked; exec sleep 60; }; echo 'dbfs: no kubelet'; exit 77");
         checkout.addScript("scripts/system-tests/sdks", "test -e ../lucky || { echo 'dbfs: no wheel'; exit 1; }");
         assertEnd(0, checkout.run(INTERRUPT.formatted("$suite verify")));
-        assertEnd(1, checkout.run("$suite test --status"), "passed: ", "FAILED: sdks\n", "run: kubernetes\n");
+        assertEnd(1, checkout.run("$suite test --status"), "passed: ", "FAILED: sdks\n", "run: kubernetes helm\n");
 
         assertEnd(
                 1,

@@ -1,0 +1,86 @@
+# Runs beside each supernode process, and adds it to the supernode. In the first pod, it also maintains the Secrets and
+# the number of replicas. Every step can be repeated after a failure.
+set -euo pipefail
+# shellcheck source=deploy/helm/dbfs/scripts/api.sh
+. /configuration/api.sh
+replicas='{{ .Values.replicas }}'
+backups='{{ .Values.backups.enabled }}'
+monitoring='{{ .Values.monitoring.enabled }}'
+processes='{{ .Values.supernode.count }}'
+state=/etc/dbfs/setup
+
+# renew_token NAME ROLES: replaces a token after 30 days. Pods that have joined do not need it again.
+renew_token() {
+  local written token servers
+  written=$(read_secret "dbfs-$1-token" | sed -n 's|.*"dbfs.io/written": *"\([0-9]*\)".*|\1|p')
+  ((EPOCHSECONDS - ${written:-0} > 30 * 86400)) || return 0
+  token=$(dbfs token create --role "$2" --uses 1000000 --lifetime 90d | grep -o 'DBFS1-[^ ]*')
+  # A pod must be able to join through the processes that are added later, too.
+  servers=$(seq --separator=, --format="dbfs-supernode-%g.dbfs-supernode.$namespace.svc:7400" 0 $((processes - 1)))
+  write_secret "dbfs-$1-token" token "${token%@*}@$servers"
+  echo "stored a new token in the Secret dbfs-$1-token"
+}
+
+store_recovery_key() {
+  local key
+  key=$(dbfs encryption rotate --recovery-key | grep -o 'DBFS2-[^ ]*')
+  write_secret dbfs-recovery-key key "$key"
+  echo "stored the recovery key in the Secret dbfs-recovery-key"
+}
+
+# The name is unique, because a name stays bound to its key if this volume is lost.
+renew_metrics_certificate() {
+  local files=$state/security/client
+  if [[ ! -e $state/client.yaml ]]; then
+    dbfs token create --role client | grep -o 'DBFS1-[^ ]*' |
+      dbfs join - --no-start --config $state --name "metrics-$EPOCHSECONDS" --address "$POD" > /dev/null
+  fi
+  DBFS_SECURITY=$state/security dbfs cert renew --if-due
+  write_secret dbfs-metrics tls.crt "$(<$files/identity.crt)" tls.key "$(<$files/identity.key)"
+}
+
+# A lower number requires a confirmation, so that command fails until an administrator has run it.
+apply_replicas() {
+  [[ $(<$state/replicas) != "$replicas" ]] || return 0
+  dbfs cluster set main --replicas "$replicas" < /dev/null
+  echo "$replicas" > $state/replicas
+}
+
+complete_setup() {
+  mkdir -p $state
+  if grep -q '^join: true' /etc/dbfs/supernode.yaml; then
+    dbfs supernode add "$POD.dbfs-supernode.$namespace.svc:7400"
+  elif [[ -e /etc/dbfs/security/supernode/recovery.pub && ! -e /token/token ]]; then
+    store_recovery_key
+  fi
+  echo "$replicas" > $state/replicas
+  touch $state/complete
+  sync --file-system $state
+}
+
+reconcile() {
+  [[ -e $state/complete ]] || complete_setup
+  [[ $POD == dbfs-supernode-0 ]] || return 0
+  renew_token supernode supernode
+  renew_token node node
+  renew_token mount mount
+  [[ $backups == false ]] || renew_token backup admin,mount
+  [[ $monitoring == false ]] || renew_metrics_certificate
+  apply_replicas
+}
+
+# The steps run in the background, so that a signal stops the container at once and a failure ends only that attempt.
+trap exit TERM
+pause=1
+while true; do
+  reconcile &
+  if wait $!; then
+    pause=1
+    sleep 6h &
+  else
+    pause=$((pause < 150 ? pause * 2 : 300))
+    echo "the setup is incomplete; retrying in $pause s" >&2
+    sleep $pause &
+  fi
+  wait $!
+done

@@ -1,0 +1,21 @@
+# Servers are called by what belongs to DBFS, from no other pods. Hosts outside of Kubernetes that mount need a rule of their own.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: dbfs
+  namespace: {{ .Release.Namespace }}
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/part-of: dbfs
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/part-of: dbfs
+      ports:
+        - port: 7400
+        - port: 7401
+        - port: 7500
+        - port: 7501
