@@ -22,7 +22,7 @@ data:
     s3: 0.0.0.0:7900
     s3_names: [dbfs-s3.dbfs.svc, dbfs-s3.dbfs.svc.cluster.local]
   supernode.yaml: |
-    # Begin of generated keys, which are replaced at each start.
+    # Start of generated keys, which are replaced at each start.
     # End of generated keys.
   supernode.sh: |
     # The first supernode process creates the system, because there is no token yet. All others join it, and so does the
@@ -45,17 +45,36 @@ data:
     }
     
     [ "$encrypt" = false ] || set -- --key-file /key/key
-    [ -e $file ] || enroll --name "$POD" --address "$address" "$@"
-    sed '/^# Begin of generated keys/,/^# End of generated keys/d; \|^key_file: /key/key$|d' $file |
-      cat - /configuration/supernode.yaml > $file.new
+    if [ ! -e $file ] || [ ! -e /etc/dbfs/client.yaml ]; then enroll --name "$POD" --address "$address" "$@"; fi
+    sed '/^# Start of generated keys/,/^# End of generated keys/d' $file > $file.new
+    # This line is never removed, so that the data can still be unlocked after a rollback.
+    if [ "$encrypt" = true ] && ! grep -q '^key_' $file && [ ! -e /etc/dbfs/security/supernode/storage.key ]; then
+      echo 'key_file: /key/key' >> $file.new
+    fi
+    cat /configuration/supernode.yaml >> $file.new
     sync $file.new
     mv $file.new $file
   node.sh: |
-    # The file is written at each start, because the pod may be on another host. The first node creates the cluster.
     set -eu
     address="$POD.dbfs-node.dbfs.svc"
+    
+    join() { dbfs join - --no-start --name "$POD" --address "$address" "$@" < /token/token; }
+    
+    # The first pod creates the cluster, unless it exists because this pod has lost its volume.
+    until [ -e /etc/dbfs/client.yaml ]; do
+      rm -f /etc/dbfs/disk1.yaml
+      touch /etc/dbfs/joined
+      ! join --cluster main || break
+      if [ "$POD" = dbfs-node-0 ]; then
+        rm /etc/dbfs/joined
+        ! join --new-cluster main || break
+      fi
+      sleep 5
+    done
+    
+    # The file is written at each start, because the pod may be on another host.
     sed "s/POD/$POD/; s/HOST/$HOST/" /configuration/node.yaml > /etc/dbfs/disk1.yaml
-    case $POD in *-0) echo "members: [$address:7500]" >> /etc/dbfs/disk1.yaml ;; esac
+    [ "$POD" != dbfs-node-0 ] || [ -e /etc/dbfs/joined ] || echo "members: [$address:7500]" >> /etc/dbfs/disk1.yaml
     # Each volume below /disks is a further disk. Kubernetes starts the pod only when all of them are mounted.
     [ ! -d /disks ] || echo disks: >> /etc/dbfs/disk1.yaml
     for volume in /disks/*; do
@@ -67,7 +86,6 @@ data:
         (umask 077 && mkdir -p "$directory") && touch "$directory/LOCK" || echo "$directory stays out of service" >&2
       done
     done
-    [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$POD" --address "$address" < /token/token
   mount.sh: |
     set -eu
     directory='/var/lib/kubelet/plugins/csi.dbfs.io/mount'

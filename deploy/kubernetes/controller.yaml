@@ -42,7 +42,7 @@ roleRef:
   kind: ClusterRole
   name: dbfs-controller
 ---
-# Creates, expands and deletes volumes.
+# The controller creates, expands and deletes volumes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,5 @@
 # Generated from deploy/helm/dbfs by scripts/packaging/kubernetes-manifests.
-# Servers are called by what belongs to DBFS, from no other pods. Hosts outside of Kubernetes that mount need a rule of their own.
+# Only DBFS pods can connect to the servers. Hosts outside of Kubernetes that mount need a rule of their own.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

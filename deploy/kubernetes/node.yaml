@@ -10,7 +10,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: dbfs-node
 ---
-# Its volumes need a storage class of local disks, which DBFS replicates.
+# The volumes of the storage nodes need a storage class of local disks, which DBFS replicates.
 apiVersion: v1
 kind: Service
 metadata:

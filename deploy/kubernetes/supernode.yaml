@@ -47,7 +47,7 @@ spec:
         app.kubernetes.io/name: dbfs-supernode
         app.kubernetes.io/part-of: dbfs
       annotations:
-        dbfs.io/configuration: "bfa86d2f7c9a1edd"
+        dbfs.io/configuration: "67586b21ffc4df02"
     spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60

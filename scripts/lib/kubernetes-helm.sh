@@ -37,6 +37,8 @@ check_chart() {
   expect 'encrypton' render --set encrypton.enabled=true
   expect 'supernode.count' render --set supernode.count=2
   expect 'choose a class of local disks' render --set node.volume.storageClass=dbfs
+  expect 'backups.*(missing|required)' render --set backups.enabled=null
+  render --set node.disks=null >/dev/null
   expect 'already in use' render --set 'node.disks[0].name=data,node.disks[0].size=1Ti'
   expect 'sets the key data itself' render --set node.settings.data=/tmp
   say "the chart matches the manifests, and rejects wrong values"
@@ -71,6 +73,7 @@ install_chart() {
 check_encryption() {
   follow 'helm recovery key' control
   [[ -z $(secret dbfs-recovery-key key) ]] || die "kubernetes-test: the recovery key is still in its Secret"
+  ! (follow 'helm recovery key' control) 2>/dev/null || die "kubernetes-test: the recovery key was saved twice"
   in_dbfs backup create /tmp/backup --keep-snapshot 0 </dev/null >/dev/null
   in_dbfs backup verify /tmp/backup --recovery-key-file - <"$directory/recovery-key" >/dev/null
   ! grep -rlE 'DBFS[12]-[0-9A-Za-z]{4}' "$place"/host-*/var/log/pods || die "kubernetes-test: a log has a token or a recovery key"
@@ -93,7 +96,7 @@ check_endpoints() {
 upgrade_chart() {
   local token
   tag_image next
-  sed -i "s/tag: .*/tag: next/; s/^replicas: .*/replicas: 3/; /name: hdd1/{p; s/hdd1/hdd2/}" "$directory/values.yaml"
+  sed -i "s/tag: .*/tag: next/; s/^replicas: .*/replicas: 3/" "$directory/values.yaml"
   cat >>"$directory/values.yaml" <<YAML
 console: {enabled: false}
 supernode: {settings: {backup_keep: 14}}
@@ -103,10 +106,12 @@ YAML
   kubectl -n dbfs annotate --overwrite secret dbfs-mount-token "dbfs.io/written=$((EPOCHSECONDS - 31 * 86400))" >/dev/null
   start_writer host-3
   await_writer host-3 "its start"
-  kubectl -n dbfs delete statefulset dbfs-node --cascade=orphan >/dev/null
   follow 'helm upgrade' control
   await_pods and users
   await_writer host-3 "helm upgrade"
+  sed -i '/name: hdd1/{p; s/hdd1/hdd2/}' "$directory/values.yaml"
+  follow 'helm disks' control
+  await_writer host-3 "the addition of disks"
   stop_writer host-3
   ! kubectl -n dbfs get pods -l 'app.kubernetes.io/name notin (dbfs-keeper, dbfs-backup)' -o jsonpath='{..spec..image}' |
     grep -F "dbfs:$version" || die "kubernetes-test: pods still run the earlier image"
@@ -118,19 +123,22 @@ YAML
   check_files "helm upgrade"
 }
 
-# lose_first_volume: the first supernode pod must join the others, and not create another system.
-lose_first_volume() {
-  local host
-  host=$(kubectl -n dbfs get pod dbfs-supernode-0 -o jsonpath='{.spec.nodeName}')
-  kubectl cordon "$host" >/dev/null
-  kubectl -n dbfs delete pod dbfs-supernode-0 >/dev/null
-  find "$disks/$host/small" -mindepth 1 -delete
-  follow 'kubernetes lost volume' control
-  kubectl uncordon "$host" >/dev/null
+# lose_first_volumes: the first pods must join the others, and not create another system or cluster.
+lose_first_volumes() {
+  local pod volume
+  kubectl cordon "${hosts[@]}" >/dev/null
+  for pod in dbfs-supernode-0 dbfs-node-0; do
+    volume=$(kubectl -n dbfs get persistentvolumeclaim "data-$pod" -o jsonpath='{.spec.volumeName}')
+    kubectl -n dbfs delete pod $pod >/dev/null
+    find "$(kubectl get persistentvolume "$volume" -o jsonpath='{.spec.local.path}')" -mindepth 1 -delete
+  done
+  follow 'kubernetes lost volumes' control
+  kubectl uncordon "${hosts[@]}" >/dev/null
   await_pods and users
   await 120 "three supernode processes vote" has_voters
+  await 120 "all disks are healthy" has_healthy_nodes 9
   [[ -z $(secret dbfs-recovery-key key) ]] || die "kubernetes-test: the recovery key was replaced"
-  check_files "volume of dbfs-supernode-0 lost"
+  check_files "volumes of the first pods lost"
 }
 
 has_no_pods() { [[ -z $(kubectl -n "$1" get pods -o name) ]]; }
@@ -165,7 +173,7 @@ test_helm() {
   check_files "helm install"
   back_up_volume
   upgrade_chart
-  lose_first_volume
+  lose_first_volumes
   reinstall_chart
   require_used "$root/docs/helm.md"
 }

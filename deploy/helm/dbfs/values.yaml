@@ -2,7 +2,7 @@
 
 image:
   repository: dbfs
-  # Defaults to the release of the chart.
+  # The default is the appVersion of the chart.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of Secrets with the credentials of the registry.
@@ -25,7 +25,7 @@ supernode:
   settings: {}
 
 node:
-  # The number of storage pods. They are spread evenly over the selected hosts.
+  # The number of storage pods. Use one for each host, and add further disks to it.
   count: 3
   nodeSelector: {}
   tolerations: []
@@ -37,6 +37,9 @@ node:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
   settings: {}
+
+# With OrderedReady, a server on a failed host would keep the pods after it from being replaced. It cannot be changed later.
+podManagementPolicy: Parallel
 
 # The mount, its keeper and the CSI driver run on each host whose pods can use volumes.
 mount:
@@ -87,7 +90,9 @@ s3:
   enabled: true
   # Further host names and addresses for the certificate.
   names: []
+  # Clients outside of Kubernetes also need an ipBlock in allowFrom.
   serviceType: ClusterIP
+  serviceAnnotations: {}
   allowFrom:
     - namespaceSelector:
         matchLabels:
@@ -97,6 +102,7 @@ console:
   enabled: true
   # The type of the Service dbfs-console. Without one, use `kubectl port-forward`.
   serviceType: ""
+  serviceAnnotations: {}
   allowFrom: []
 
 monitoring:
@@ -120,7 +126,7 @@ backups:
   tolerations: []
   resources:
     requests: {cpu: 100m, memory: 1Gi}
-  # For a target in a directory.
+  # These mount the directory of a backup target.
   volumes: []
   volumeMounts: []
 

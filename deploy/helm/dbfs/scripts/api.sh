@@ -13,6 +13,9 @@ call_api() {
 
 read_secret() { call_api GET "/api/v1/namespaces/$namespace/secrets/$1" --fail; }
 
+# text_field NAME JSON: prints the value of a field that needs no escapes, or nothing.
+text_field() { sed -n "s|.*\"$1\": *\"\([^\"]*\)\".*|\1|p" <<<"$2"; }
+
 # write_secret NAME KEY VALUE [KEY VALUE]...: also records the time, in the annotation dbfs.io/written.
 write_secret() {
   local name=$1 data=''

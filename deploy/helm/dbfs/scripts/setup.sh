@@ -9,14 +9,16 @@ monitoring='{{ .Values.monitoring.enabled }}'
 processes='{{ .Values.supernode.count }}'
 state=/etc/dbfs/setup
 
-# renew_token NAME ROLES: replaces a token after 30 days. Pods that have joined do not need it again.
+# renew_token NAME ROLES: replaces a token that is missing, is 30 days old, or names other processes.
 renew_token() {
-  local written token servers
-  written=$(read_secret "dbfs-$1-token" | sed -n 's|.*"dbfs.io/written": *"\([0-9]*\)".*|\1|p')
-  ((EPOCHSECONDS - ${written:-0} > 30 * 86400)) || return 0
-  token=$(dbfs token create --role "$2" --uses 1000000 --lifetime 90d | grep -o 'DBFS1-[^ ]*')
-  # A pod must be able to join through the processes that are added later, too.
+  local secret written token servers
+  # A pod must also be able to join through the processes that are added later.
   servers=$(seq --separator=, --format="dbfs-supernode-%g.dbfs-supernode.$namespace.svc:7400" 0 $((processes - 1)))
+  secret=$(read_secret "dbfs-$1-token")
+  written=$(text_field dbfs.io/written "$secret")
+  token=$(text_field token "$secret" | base64 --decode)
+  [[ $token != *"@$servers" ]] || ((EPOCHSECONDS - ${written:-0} > 30 * 86400)) || return 0
+  token=$(dbfs token create --role "$2" --uses 1000000 --lifetime 90d | grep -o 'DBFS1-[^ ]*')
   write_secret "dbfs-$1-token" token "${token%@*}@$servers"
   echo "stored a new token in the Secret dbfs-$1-token"
 }
@@ -60,6 +62,7 @@ complete_setup() {
 
 reconcile() {
   [[ -e $state/complete ]] || complete_setup
+  dbfs cert renew --if-due
   [[ $POD == dbfs-supernode-0 ]] || return 0
   renew_token supernode supernode
   renew_token node node

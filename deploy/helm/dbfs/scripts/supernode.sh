@@ -18,8 +18,12 @@ enroll() {
 }
 
 [ "$encrypt" = false ] || set -- --key-file /key/key
-[ -e $file ] || enroll --name "$POD" --address "$address" "$@"
-sed '/^# Begin of generated keys/,/^# End of generated keys/d; \|^key_file: /key/key$|d' $file |
-  cat - /configuration/supernode.yaml > $file.new
+if [ ! -e $file ] || [ ! -e /etc/dbfs/client.yaml ]; then enroll --name "$POD" --address "$address" "$@"; fi
+sed '/^# Start of generated keys/,/^# End of generated keys/d' $file > $file.new
+# This line is never removed, so that the data can still be unlocked after a rollback.
+if [ "$encrypt" = true ] && ! grep -q '^key_' $file && [ ! -e /etc/dbfs/security/supernode/storage.key ]; then
+  echo 'key_file: /key/key' >> $file.new
+fi
+cat /configuration/supernode.yaml >> $file.new
 sync $file.new
 mv $file.new $file

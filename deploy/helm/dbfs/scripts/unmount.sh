@@ -12,7 +12,7 @@ for name in dbfs-keeper dbfs-host; do
       404) break ;;
       200 | 202) sleep 1 ;;
       *)
-        echo "the Kubernetes API has answered with status $status" >&2
+        echo "the Kubernetes API returned status $status" >&2
         exit 1
         ;;
     esac

@@ -18,7 +18,7 @@
 {{- end }}
 {{- $names = append $names .name }}
 {{- end }}
-{{- range concat (list .Values.supernode.volume .Values.node.volume) .Values.node.disks }}
+{{- range concat (list .Values.supernode.volume .Values.node.volume) (.Values.node.disks | default list) }}
 {{- if eq (.storageClass | default "") $.Values.storageClass.name }}
 {{- fail (printf "the servers cannot store their data in their own storage class %s; choose a class of local disks" .storageClass) }}
 {{- end }}

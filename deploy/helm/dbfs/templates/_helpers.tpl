@@ -72,6 +72,20 @@ livenessProbe:
     {{- end }}
 {{- end }}
 
+{{/* The type and the annotations of a Service. Takes the values of an endpoint, and continues the metadata. */}}
+{{- define "dbfs.service" -}}
+{{- with .serviceAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+{{- end }}
+spec:
+{{- if ne .serviceType "ClusterIP" }}
+  type: {{ .serviceType }}
+  # The network policy must see the address of the client.
+  externalTrafficPolicy: Local
+{{- end }}
+{{- end }}
+
 {{- define "dbfs.metricsPort" -}}
 {{- if .Values.monitoring.enabled }}
             - name: metrics
@@ -101,10 +115,7 @@ metrics: 0.0.0.0:9400
 {{- end }}
 
 {{- define "dbfs.supernodeFile" -}}
-# Begin of generated keys, which are replaced at each start.
-{{- if .Values.encryption.enabled }}
-key_file: /key/key
-{{- end }}
+# Start of generated keys, which are replaced at each start.
 {{- if not .Values.console.enabled }}
 console: "off"
 {{- end }}
@@ -129,7 +140,7 @@ security: /etc/dbfs/security
 {{- if ne (int .Values.replicas) 2 }}
 replicas: {{ .Values.replicas }}
 {{- end }}
-{{- if and (eq (int .Values.replicas) 1) (not (hasKey .Values.node.settings "min_replicas")) }}
+{{- if and (eq (int .Values.replicas) 1) (not (hasKey (.Values.node.settings | default dict) "min_replicas")) }}
 min_replicas: 1
 {{- end }}
 {{- if .Values.s3.enabled }}

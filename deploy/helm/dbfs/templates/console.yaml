@@ -7,13 +7,9 @@ metadata:
   labels:
     app.kubernetes.io/name: dbfs-console
     app.kubernetes.io/part-of: dbfs
-spec:
-  type: {{ .Values.console.serviceType }}
+{{- include "dbfs.service" .Values.console }}
   # A session is known only to the process that created it.
   sessionAffinity: ClientIP
-  {{- if ne .Values.console.serviceType "ClusterIP" }}
-  externalTrafficPolicy: Local
-  {{- end }}
   selector:
     app.kubernetes.io/name: dbfs-supernode
   ports:

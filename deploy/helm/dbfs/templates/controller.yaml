@@ -1,4 +1,4 @@
-# Creates, expands and deletes volumes.
+# The controller creates, expands and deletes volumes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -94,7 +94,7 @@ spec:
           configMap:
             name: dbfs
         {{- include "dbfs.tokenVolume" (list . "mount") | nindent 8 }}
-        # Of the host: its name belongs to its first certificate.
+        # The certificate stays on the host, because the name of the host is bound to its key.
         - name: certificates
           hostPath:
             path: /var/lib/dbfs-host

@@ -1,4 +1,4 @@
-# Its volumes need a storage class of local disks, which DBFS replicates.
+# The volumes of the storage nodes need a storage class of local disks, which DBFS replicates.
 apiVersion: v1
 kind: Service
 metadata:
@@ -38,6 +38,9 @@ metadata:
 spec:
   serviceName: dbfs-node
   replicas: {{ .Values.node.count }}
+  {{- if ne .Values.podManagementPolicy "OrderedReady" }}
+  podManagementPolicy: {{ .Values.podManagementPolicy }}
+  {{- end }}
   selector:
     matchLabels:
       app.kubernetes.io/name: dbfs-node

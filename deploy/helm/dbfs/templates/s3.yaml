@@ -8,10 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: dbfs-s3
     app.kubernetes.io/part-of: dbfs
-spec:
-  {{- if ne .Values.s3.serviceType "ClusterIP" }}
-  type: {{ .Values.s3.serviceType }}
-  {{- end }}
+{{- include "dbfs.service" .Values.s3 }}
   selector:
     app.kubernetes.io/name: dbfs-node
   ports:

@@ -37,6 +37,9 @@ metadata:
 spec:
   serviceName: dbfs-supernode
   replicas: {{ .Values.supernode.count }}
+  {{- if ne .Values.podManagementPolicy "OrderedReady" }}
+  podManagementPolicy: {{ .Values.podManagementPolicy }}
+  {{- end }}
   selector:
     matchLabels:
       app.kubernetes.io/name: dbfs-supernode
@@ -90,7 +93,7 @@ spec:
               mountPath: /token
             - name: temporary
               mountPath: /tmp
-            {{- if .Values.encryption.enabled }}
+            {{- if .Values.setup.enabled }}
             - name: key
               mountPath: /key
             {{- end }}
@@ -119,7 +122,7 @@ spec:
               subPath: data
             - name: temporary
               mountPath: /tmp
-            {{- if .Values.encryption.enabled }}
+            {{- if .Values.setup.enabled }}
             - name: key
               mountPath: /key
             {{- end }}
@@ -164,11 +167,11 @@ spec:
                   path: token
               - configMap:
                   name: kube-root-ca.crt
-        {{- end }}
-        {{- if .Values.encryption.enabled }}
+        # An encrypted system needs its key even if encryption.enabled is reset.
         - name: key
           secret:
             secretName: {{ .Values.encryption.keySecret | quote }}
+            optional: {{ not .Values.encryption.enabled }}
             items:
               - {key: key, path: key}
         {{- end }}

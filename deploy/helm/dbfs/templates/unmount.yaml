@@ -9,8 +9,8 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 2
-  # It must not outlive an uninstallation that was given up.
-  activeDeadlineSeconds: 600
+  # The job must end before the default timeout of Helm.
+  activeDeadlineSeconds: 280
   template:
     spec:
       restartPolicy: Never

@@ -18,6 +18,7 @@ import io.dbfs.supernode.authority.AuthorityFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,9 @@ public final class Enrollment {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
+    /** Part of the supernode's refusal, which has the same error code as that of an invalid token. */
+    private static final String REVOKED_KEY = "(expected: a new key)";
+
     private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
 
     private Enrollment() {}
@@ -73,21 +77,57 @@ public final class Enrollment {
                 missing.add(role);
             }
         }
-        try (TokenExchange exchange = new TokenExchange(token, TIMEOUT)) {
-            for (Role role : missing) {
-                JoinSystemReply reply = exchange.join(role, name, encryptionObstacle);
-                // The offer is made only during an enrollment, so it is accepted before the certificate of the node is
-                // stored.
-                Optional<JoinSystemReply> supernode = offer == SupernodeOffer.ACCEPT
-                                && role == Role.NODE
-                                && reply.getOffersSupernode()
-                                && !directory.has(Role.SUPERNODE)
-                        ? exchange.acceptSupernode(name)
-                        : Optional.empty();
-                if (supernode.isPresent()) {
-                    store(exchange, supernode.get(), directory, out);
+        JoiningKey key = new JoiningKey(directory);
+        if (!missing.isEmpty()) {
+            Request request = new Request(token, directory, name, missing, offer, encryptionObstacle, out);
+            Optional<KeyPair> earlier = key.find(name);
+            if (earlier.isEmpty() || !resume(request, earlier.get())) {
+                request.send(key.create(name));
+            }
+        }
+        key.delete();
+    }
+
+    /** Returns false if an administrator has revoked the key of the earlier attempt. */
+    private static boolean resume(Request request, KeyPair keys) throws IOException {
+        try {
+            request.send(keys);
+            return true;
+        } catch (CommandFailure refused) {
+            if (String.valueOf(refused.getMessage()).contains(REVOKED_KEY)) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    /** The certificates that a host requests, with the parameters of {@link #enrollMissing}. */
+    private record Request(
+            JoinToken token,
+            SecurityDirectory directory,
+            String name,
+            List<Role> roles,
+            SupernodeOffer offer,
+            Optional<String> encryptionObstacle,
+            PrintWriter out) {
+        void send(KeyPair keys) throws IOException {
+            try (TokenExchange exchange = new TokenExchange(token, TIMEOUT, keys)) {
+                for (Role role : roles) {
+                    JoinSystemReply reply = exchange.join(role, name, encryptionObstacle);
+                    // The offer is made only during an enrollment, so it is accepted before the certificate of the node
+                    // is
+                    // stored.
+                    Optional<JoinSystemReply> supernode = offer == SupernodeOffer.ACCEPT
+                                    && role == Role.NODE
+                                    && reply.getOffersSupernode()
+                                    && !directory.has(Role.SUPERNODE)
+                            ? exchange.acceptSupernode(name)
+                            : Optional.empty();
+                    if (supernode.isPresent()) {
+                        store(exchange, supernode.get(), directory, out);
+                    }
+                    store(exchange, reply, directory, out);
                 }
-                store(exchange, reply, directory, out);
             }
         }
     }

@@ -105,6 +105,7 @@ public final class HostDeparture {
                 revokeAndDelete(role, isOut);
             }
         }
+        new JoiningKey(certificates).delete();
         if (isOut) {
             DurableFiles.delete(certificates.path());
         }

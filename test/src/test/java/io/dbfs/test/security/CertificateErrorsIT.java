@@ -34,16 +34,19 @@ final class CertificateErrorsIT {
     private NetworkHost revoked;
     private NetworkHost stranger;
     private NetworkHost skewed;
+    private NetworkHost interrupted;
 
     @BeforeAll
     void join(@TempDir Path temporary) throws IOException {
         directory = temporary;
-        List<NetworkHost> hosts = network.start(directory, "first", "worker", "revoked", "stranger", "skewed");
+        List<NetworkHost> hosts =
+                network.start(directory, "first", "worker", "revoked", "stranger", "skewed", "interrupted");
         first = hosts.get(0);
         worker = hosts.get(1);
         revoked = hosts.get(2);
         stranger = hosts.get(3);
         skewed = hosts.get(4);
+        interrupted = hosts.get(5);
         first.dbfs("init");
         worker.dbfs("join", token("node,mount"));
         HostNetwork.awaitNodes(first, 2);
@@ -109,6 +112,28 @@ final class CertificateErrorsIT {
 
         revoked.dbfs("join", token("mount"));
         revoked.dbfs("status");
+    }
+
+    @Test
+    void aJoinThatHasNotStoredItsCertificateCanBeRepeated() {
+        String once = token("mount");
+        loseCertificate(once, "mount");
+        assertEquals("600\n", interrupted.run("stat -c %a /etc/dbfs/security/joining.key"));
+        interrupted.dbfs("join", once);
+        interrupted.dbfs("status");
+
+        loseCertificate(token("client"), "client");
+        first.dbfs("cert", "revoke", "client/interrupted");
+        interrupted.dbfs("join", token("client"));
+        assertEquals("client\nmount\n", interrupted.run("ls /etc/dbfs/security"));
+    }
+
+    /** Makes a join fail after the system has issued the certificate. */
+    private void loseCertificate(String token, String role) {
+        interrupted.run("mkdir -p /etc/dbfs/security; touch /etc/dbfs/security/" + role);
+        assertNotEquals(0, interrupted.tryDbfs("join", token).status());
+        assertTrue(first.dbfs("cert", "list").contains(role + "/interrupted"));
+        interrupted.run("rm /etc/dbfs/security/" + role);
     }
 
     @Test

@@ -30,8 +30,8 @@ public final class TokenExchange implements AutoCloseable {
 
     private final boolean consoleSession;
 
-    public TokenExchange(JoinToken token, Duration timeout) throws IOException {
-        this(token, timeout, Certificates.newKeys(), /* consoleSession= */ false);
+    public TokenExchange(JoinToken token, Duration timeout, KeyPair keys) throws IOException {
+        this(token, timeout, keys, /* consoleSession= */ false);
     }
 
     private TokenExchange(JoinToken token, Duration timeout, KeyPair keys, boolean consoleSession) throws IOException {
@@ -107,7 +107,7 @@ public final class TokenExchange implements AutoCloseable {
      * @throws CommandFailure if the supernode refuses or cannot be reached
      */
     public static Credentials certify(JoinToken token, Role role, String name, Duration timeout) throws IOException {
-        try (TokenExchange exchange = new TokenExchange(token, timeout)) {
+        try (TokenExchange exchange = new TokenExchange(token, timeout, Certificates.newKeys())) {
             return exchange.credentials(exchange.join(role, name));
         }
     }
