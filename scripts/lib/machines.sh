@@ -22,6 +22,9 @@ finish() {
   done
   [[ $status -eq 0 ]] || echo "journals: $logs/*.log" >&2
   for host in "${!machine[@]}"; do power_off "$host"; done
+  for host in "${!address[@]}"; do
+    [[ ! -d $(cgroup_of "$host") ]] || find "$(cgroup_of "$host")" -depth -type d -delete || true
+  done
   umount -l "$place"/*/root "$place"/*.data 2>/dev/null || true
   rm -rf --one-file-system "$place"
   exit "$status"
@@ -43,6 +46,17 @@ private_cgroups() {
   umount -l /sys/fs/cgroup && mount -t cgroup2 none /sys/fs/cgroup
 }
 
+# cgroup_of HOST
+cgroup_of() { echo "/sys/fs/cgroup/dbfs-${place##*/}-$1"; }
+
+# in_cgroup HOST COMMAND...: replaces this subshell with the command. In a shared cgroup, the systemd of one machine would
+# remove the cgroups of the others' units.
+in_cgroup() {
+  mkdir -p "$(cgroup_of "$1")"
+  echo 0 >"$(cgroup_of "$1")/cgroup.procs"
+  exec "${@:2}"
+}
+
 # power_on HOST: starts a machine with its existing disk, or a new one. A data disk in $place/HOST.data appears as /srv/dbfs.
 power_on() {
   local disk=$place/$1 host binds=(--bind=/dev/fuse)
@@ -56,7 +70,7 @@ power_on() {
   # As created by Debian's installer.
   [[ $1 != b ]] || sed -i 's/^.* b$/127.0.1.1 b/' "$disk/root/etc/hosts"
   [[ ! -d $place/$1.data ]] || binds+=("--bind=$place/$1.data:/srv/dbfs")
-  systemd-nspawn -q --register=no --keep-unit --link-journal=no --boot --console=pipe -D "$disk/root" --machine="dbfsh-$1" \
+  in_cgroup "$1" systemd-nspawn -q --register=no --keep-unit --link-journal=no --boot --console=pipe -D "$disk/root" --machine="dbfsh-$1" \
     --hostname="$1" --network-namespace-path="/run/netns/$1" "${binds[@]}" </dev/null >"$place/$1.console" 2>&1 &
   machine[$1]=$!
   await 90 "machine $1 is up" is_up "$1"

@@ -71,6 +71,8 @@ def names(nfs: Service, directory: bytes) -> Iterator[bytes]:
 
 def main(path: str, mount_port: str, nfs_port: str) -> None:
     os.mkdir(path)
+    # The server maps root to an anonymous user.
+    os.chmod(path, 0o777)
     for number in range(FILES):
         Path(path, f"file{number}").touch()
     directory = opaque(Service(MOUNT_PROGRAM, mount_port).call(MNT, opaque(os.fsencode(path))).opaque())
