@@ -16,12 +16,15 @@ smb() { on a smbclient //a/projects --user alice%secret --command "$1"; }
 check_file_servers() {
   await 90 "Samba accepts a file" smb "put /etc/debian_version $1"
   on b cmp /etc/debian_version "/mnt/dbfs/projects/$1"
-  on b cp "/mnt/dbfs/projects/$1" /mnt/dbfs/
-  await 90 "NFS serves the file" on a bash -o pipefail -c "nfs-cat 'nfs://a/dbfs/$1?version=4' | cmp - /etc/debian_version"
+  on b install -m 644 "/mnt/dbfs/projects/$1" /mnt/dbfs/
+  await 60 "NFS serves the file" on a bash -o pipefail -c "nfs-cat 'nfs://a/dbfs/$1?version=4' | cmp - /etc/debian_version"
 }
 
 file_servers() {
   local host unit
+  # NFS-Ganesha needs this system call, which containers do not have by default.
+  # shellcheck disable=SC2034 # power_on uses it.
+  local machine_options=(--system-call-filter=open_by_handle_at)
   power_on_installed a b c
   follow 'three hosts'
   download a samba samba-vfs-modules smbclient nfs-ganesha nfs-ganesha-vfs libnfs-utils

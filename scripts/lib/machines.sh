@@ -12,6 +12,8 @@
 . "$(dirname "${BASH_SOURCE[0]}")/network.sh"
 
 declare -A machine=()
+# Further options of systemd-nspawn.
+machine_options=()
 
 # finish: for the trap on EXIT; shuts all machines down.
 finish() {
@@ -71,7 +73,7 @@ power_on() {
   [[ $1 != b ]] || sed -i 's/^.* b$/127.0.1.1 b/' "$disk/root/etc/hosts"
   [[ ! -d $place/$1.data ]] || binds+=("--bind=$place/$1.data:/srv/dbfs")
   in_cgroup "$1" systemd-nspawn -q --register=no --keep-unit --link-journal=no --boot --console=pipe -D "$disk/root" --machine="dbfsh-$1" \
-    --hostname="$1" --network-namespace-path="/run/netns/$1" "${binds[@]}" </dev/null >"$place/$1.console" 2>&1 &
+    --hostname="$1" --network-namespace-path="/run/netns/$1" "${binds[@]}" "${machine_options[@]}" </dev/null >"$place/$1.console" 2>&1 &
   machine[$1]=$!
   await 90 "machine $1 is up" is_up "$1"
 }

@@ -37,7 +37,7 @@ check_cluster_outage() {
   local host
   for host in d e f; do cut_power "$host"; done
   await 120 "files can be created without the second cluster" \
-    on b bash -euc 'cd /mnt/dbfs; rm -f outage-*; for i in {1..20}; do echo data >outage-$i; done; sync outage-*'
+    on b bash -euc 'cd "$(mktemp -d -p /mnt/dbfs)"; for i in {1..20}; do echo data >$i; done; sync {1..20}'
   expect "a file of the first cluster" "$(on b cat /mnt/dbfs/in-main | sha256sum)" "$(sha256sum <"$place/a/root/root/in-main")"
   for host in d e f; do power_on "$host"; done
   await_healthy 3 6
