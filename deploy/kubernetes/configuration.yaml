@@ -69,6 +69,7 @@ data:
         rm /etc/dbfs/joined
         ! join --new-cluster main || break
       fi
+      echo "retrying in 5 s" >&2
       sleep 5
     done
     

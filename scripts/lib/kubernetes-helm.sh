@@ -63,11 +63,14 @@ has_voters() { [[ $(in_dbfs supernode list </dev/null | grep -cE ' (leader|voter
 
 has_healthy_nodes() { [[ $(in_dbfs node list </dev/null | grep -c ' healthy ') == "$1" ]]; }
 
+run_status() { (follow 'helm status' control); }
+
 install_chart() {
   follow 'helm install' control
   await_pods
   await 120 "three supernode processes vote" has_voters
   await 120 "all disks are healthy" has_healthy_nodes "$1"
+  await 120 "all replicas run" run_status
 }
 
 check_encryption() {

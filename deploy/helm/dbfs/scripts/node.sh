@@ -12,6 +12,7 @@ until [ -e /etc/dbfs/client.yaml ]; do
     rm /etc/dbfs/joined
     ! join --new-cluster main || break
   fi
+  echo "retrying in 5 s" >&2
   sleep 5
 done
 

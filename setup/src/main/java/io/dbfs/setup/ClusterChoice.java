@@ -4,7 +4,6 @@ import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.proto.ClusterStatus;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The cluster of a host's storage node. Creating one must be explicit, because a mistyped name would otherwise create a
@@ -34,13 +33,14 @@ public record ClusterChoice(Kind kind, String name) {
         List<String> started = clusters.stream()
                 .filter(cluster -> !isDeclaredMirror(cluster))
                 .map(ClusterStatus::getName)
+                .sorted()
                 .toList();
         if (kind == Kind.NEW && started.contains(name)) {
             throw CommandFailure.usage("--new-cluster: " + name + " already exists; to join it, use --cluster " + name);
         }
         if (kind == Kind.EXISTING && !started.contains(name)) {
             throw CommandFailure.usage("--cluster: " + name + " (expected: a cluster with nodes: "
-                    + started.stream().sorted().collect(Collectors.joining(", "))
+                    + (started.isEmpty() ? "none yet" : String.join(", ", started))
                     + "; to create it, use --new-cluster " + name + ")");
         }
     }
