@@ -29,6 +29,8 @@ file_servers() {
   power_on_installed a b c
   follow 'three hosts'
   download a samba samba-vfs-modules smbclient nfs-ganesha nfs-ganesha-vfs libnfs-utils
+  # This unit of the kernel's NFS client cannot start in a container.
+  on a systemctl mask --quiet run-rpc_pipefs.mount
   follow 'samba mount' a
   run_on a "printf 'secret\nsecret\n' | setsid -w bash -euc $(printf %q "$(block 'samba share')")"
   follow 'samba unit' a

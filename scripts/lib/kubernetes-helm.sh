@@ -135,7 +135,8 @@ lose_first_volumes() {
     kubectl -n dbfs delete pod $pod >/dev/null
     find "$(kubectl get persistentvolume "$volume" -o jsonpath='{.spec.local.path}')" -mindepth 1 -delete
   done
-  follow 'kubernetes lost volumes' control
+  follow 'kubernetes lost node' control
+  follow 'kubernetes lost supernode' control
   kubectl uncordon "${hosts[@]}" >/dev/null
   await_pods and users
   await 120 "three supernode processes vote" has_voters

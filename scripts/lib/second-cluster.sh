@@ -27,7 +27,7 @@ has_files() { (($(files_in "$1") >= $2)); }
 
 check_join_errors() {
   run_on a 'dbfs token create --role node'
-  refuses g 'to create it, use --new-cluster secnod' "dbfs join $TOKEN --address g --cluster secnod"
+  refuses g 'secnod does not exist' "dbfs join $TOKEN --address g --cluster secnod"
   refuses g 'second already exists' "dbfs join $TOKEN --address g --new-cluster second"
   expect "g: configuration files after these errors" "$(on g find /etc/dbfs -name '*.yaml' | wc -l)" 0
   refuses e 'already belongs to cluster second' "dbfs join $TOKEN --address e --cluster main"

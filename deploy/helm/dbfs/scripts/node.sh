@@ -8,7 +8,7 @@ until [ -e /etc/dbfs/client.yaml ]; do
   rm -f /etc/dbfs/disk1.yaml
   touch /etc/dbfs/joined
   ! join --cluster main || break
-  if [ "$POD" = dbfs-node-0 ]; then
+  if [ "$POD" = dbfs-node-0 ] && [ ! -e /etc/dbfs/client.yaml ]; then
     rm /etc/dbfs/joined
     ! join --new-cluster main || break
   fi

@@ -28,25 +28,18 @@ public record ClusterChoice(Kind kind, String name) {
         return kind == Kind.NEW ? "--new-cluster" : "--cluster";
     }
 
-    /** Fails if the choice does not fit the clusters of the system. */
+    /** Fails if the choice does not fit the clusters of the system. A mirror is one of them once its first node has started. */
     void requirePossible(List<ClusterStatus> clusters) {
-        List<String> started = clusters.stream()
-                .filter(cluster -> !isDeclaredMirror(cluster))
-                .map(ClusterStatus::getName)
-                .sorted()
-                .toList();
-        if (kind == Kind.NEW && started.contains(name)) {
+        List<String> names =
+                clusters.stream().map(ClusterStatus::getName).sorted().toList();
+        if (kind == Kind.NEW && names.contains(name)) {
             throw CommandFailure.usage("--new-cluster: " + name + " already exists; to join it, use --cluster " + name);
         }
-        if (kind == Kind.EXISTING && !started.contains(name)) {
-            throw CommandFailure.usage("--cluster: " + name + " (expected: a cluster with nodes: "
-                    + (started.isEmpty() ? "none yet" : String.join(", ", started))
-                    + "; to create it, use --new-cluster " + name + ")");
+        if (kind == Kind.EXISTING && !names.contains(name)) {
+            throw CommandFailure.usage("--cluster: " + name + " does not exist (clusters: "
+                    + (names.isEmpty() ? "none" : String.join(", ", names))
+                    + "); start its first node, or create it with --new-cluster " + name);
         }
-    }
-
-    private static boolean isDeclaredMirror(ClusterStatus cluster) {
-        return cluster.getPair().getMirror() && cluster.getNodesCount() == 0;
     }
 
     /** Returns the number of replicas. A new cluster gets the highest in use, because any file can be placed on it. */

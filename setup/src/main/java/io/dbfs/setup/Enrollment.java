@@ -81,8 +81,11 @@ public final class Enrollment {
         if (!missing.isEmpty()) {
             Request request = new Request(token, directory, name, missing, offer, encryptionObstacle, out);
             Optional<KeyPair> earlier = key.find(name);
-            if (earlier.isEmpty() || !resume(request, earlier.get())) {
+            if (earlier.isEmpty()) {
                 request.send(key.create(name));
+            } else if (!resume(request, earlier.get())) {
+                key.delete();
+                enrollMissing(token, directory, name, offer, encryptionObstacle, out);
             }
         }
         key.delete();
@@ -114,9 +117,8 @@ public final class Enrollment {
             try (TokenExchange exchange = new TokenExchange(token, TIMEOUT, keys)) {
                 for (Role role : roles) {
                     JoinSystemReply reply = exchange.join(role, name, encryptionObstacle);
-                    // The offer is made only during an enrollment, so it is accepted before the certificate of the node
-                    // is
-                    // stored.
+                    // The offer is made only during an enrollment, so it is accepted before the certificate
+                    // of the node is stored.
                     Optional<JoinSystemReply> supernode = offer == SupernodeOffer.ACCEPT
                                     && role == Role.NODE
                                     && reply.getOffersSupernode()

@@ -1,6 +1,7 @@
 package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.DiskConfig;
 import io.dbfs.common.CommandFailure;
@@ -278,6 +279,11 @@ public final class HostSetup {
         int replicas = LeaderSettings.DEFAULTS.replicas();
         try (AdminClient admin =
                 new AdminClient(supernodes, QUERY_TIMEOUT, plan.security().open(Role.NODE))) {
+            // A new leader does not know the number of replicas until the nodes have reported.
+            if (cluster.isGiven()
+                    && !Polling.await(() -> !admin.statusFromLeader().getPartial(), TIMEOUT)) {
+                throw CommandFailure.unavailable("not all nodes have reported to the supernode; repeat the command");
+            }
             List<ClusterStatus> clusters = admin.clusters();
             cluster.requirePossible(clusters);
             replicas = cluster.replicas(clusters);

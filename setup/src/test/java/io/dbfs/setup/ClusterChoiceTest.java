@@ -43,7 +43,7 @@ final class ClusterChoiceTest {
     @Test
     void aMistypedNameIsRefused() {
         assertEquals(
-                "--cluster: secnod (expected: a cluster with nodes: main, second; to create it, use --new-cluster secnod)",
+                "--cluster: secnod does not exist (clusters: main, second, standby); start its first node, or create it with --new-cluster secnod",
                 refusal(Kind.EXISTING, "secnod"));
     }
 
@@ -54,9 +54,9 @@ final class ClusterChoiceTest {
     }
 
     @Test
-    void theFirstNodeOfADeclaredMirrorCreatesIt() {
-        new ClusterChoice(Kind.NEW, "standby").requirePossible(CLUSTERS);
-        assertTrue(refusal(Kind.EXISTING, "standby").contains("use --new-cluster standby"));
+    void aMirrorWhoseNodesAreDownIsNotReplaced() {
+        new ClusterChoice(Kind.EXISTING, "standby").requirePossible(CLUSTERS);
+        assertTrue(refusal(Kind.NEW, "standby").contains("use --cluster standby"));
     }
 
     @Test
