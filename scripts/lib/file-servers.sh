@@ -17,8 +17,8 @@ check_file_servers() {
   await 90 "Samba accepts a file" smb "put /etc/debian_version $1"
   on b cmp /etc/debian_version "/mnt/dbfs/projects/$1"
   on b install -m 644 "/mnt/dbfs/projects/$1" /mnt/dbfs/
-  # libnfs 4.0 crashes on a host name of one letter.
-  await 60 "NFS serves the file" on a bash -o pipefail -c "nfs-cat 'nfs://${address[a]}/dbfs/$1?version=4' | cmp - /etc/debian_version"
+  # After a restart, files cannot be opened during the grace period. libnfs 4.0 crashes on a host name of one letter.
+  await 60 "NFS lists the file" on a bash -o pipefail -c "nfs-ls 'nfs://${address[a]}/dbfs/?version=4' | grep ' $1$'"
 }
 
 file_servers() {
