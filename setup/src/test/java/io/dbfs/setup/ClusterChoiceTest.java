@@ -36,8 +36,9 @@ final class ClusterChoiceTest {
     }
 
     private static String refusal(Kind kind, String name) {
-        return assertThrows(CommandFailure.class, () -> new ClusterChoice(kind, name).requirePossible(CLUSTERS))
-                .getMessage();
+        ClusterChoice choice = new ClusterChoice(kind, name);
+        CommandFailure failure = assertThrows(CommandFailure.class, () -> choice.requirePossible(CLUSTERS));
+        return String.valueOf(failure.getMessage());
     }
 
     @Test
