@@ -40,6 +40,9 @@ public interface ContentsClient {
      */
     Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command, @Nullable LockFence fence);
 
+    /** Returns the name of the cluster for messages, such as "cluster main". Does not block. */
+    String describe();
+
     /** Returns whether none of the chunk's nodes belongs to the cluster any more, after their removal or a mirror failover. */
     boolean hasLostNodesOf(ChunkPlacement chunk);
 

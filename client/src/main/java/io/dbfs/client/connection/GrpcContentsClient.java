@@ -110,6 +110,11 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     @Override
+    public String describe() {
+        return cluster.toString();
+    }
+
+    @Override
     public boolean hasLostNodesOf(ChunkPlacement chunk) {
         return capabilities.with(
                 () -> List.of(CapabilitySubject.NEW_CHUNKS),

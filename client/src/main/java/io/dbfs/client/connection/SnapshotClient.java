@@ -75,7 +75,8 @@ public final class SnapshotClient {
             }
             // This fails with ESTALE if the snapshot was deleted.
             Optional<Identity> unused = supernode.call(SnapshotCalls.inode(epoch, InodeId.ROOT));
-            throw new FsException(Errno.EIO, "the servers of cluster " + home + " do not have this snapshot", refused);
+            throw new FsException(
+                    Errno.EIO, "the servers of " + clusters.apply(home) + " do not have this snapshot", refused);
         }
     }
 }

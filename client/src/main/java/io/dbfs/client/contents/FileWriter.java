@@ -252,6 +252,10 @@ public final class FileWriter {
         return home.id();
     }
 
+    String describeCluster() {
+        return home.contents().describe();
+    }
+
     /** Whether everything that this writer has committed is known to be as durable as after an fsync. Does not block. */
     public boolean isDurable() {
         return committer.isDurable();

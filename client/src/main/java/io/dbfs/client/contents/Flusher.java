@@ -197,7 +197,7 @@ public final class Flusher {
                         "write-back",
                         writer.inode().value(),
                         Duration.ofNanos(now - writer.dirtySinceNanos().orElse(now)),
-                        "cluster " + writer.cluster(),
+                        writer.describeCluster(),
                         Optional.empty()))
                 .sorted(Comparator.comparing(SlowWait::waiting).reversed())
                 .limit(REPORTED_MAX)

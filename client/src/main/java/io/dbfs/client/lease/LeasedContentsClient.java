@@ -66,6 +66,11 @@ record LeasedContentsClient(
     }
 
     @Override
+    public String describe() {
+        return cluster.describe();
+    }
+
+    @Override
     public boolean hasLostNodesOf(ChunkPlacement chunk) {
         return cluster.hasLostNodesOf(chunk);
     }

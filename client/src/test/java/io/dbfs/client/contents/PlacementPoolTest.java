@@ -180,6 +180,11 @@ final class PlacementPoolTest {
         }
 
         @Override
+        public String describe() {
+            return "cluster main";
+        }
+
+        @Override
         public boolean hasLostNodesOf(ChunkPlacement chunk) {
             throw new AssertionError("the pool has no stored chunks");
         }

@@ -163,19 +163,20 @@ public final class SystemAccess implements AutoCloseable {
     /** The reply of a cluster's leader. */
     public <Q, A> A cluster(ClusterStatus cluster, MethodDescriptor<Q, A> method, Q request) {
         return timely(
-                "the leader of cluster " + cluster.getName()
-                        + " did not respond; check that a majority of its voting nodes is running (see: dbfs status)",
+                () -> noLeader("cluster " + cluster.getName()),
                 () -> groups.clusterItself(new ClusterId(cluster.getClusterId()))
                         .call(method, request));
     }
 
     /** The reply of the leader that serves the files of this home cluster: its mirror's after a failover. */
     public <Q, A> A contents(int homeCluster, MethodDescriptor<Q, A> method, Q request) {
-        return timely(
-                "the leader of cluster " + homeCluster
-                        + " did not respond; check that a majority of its voting nodes is running",
-                () -> contents.computeIfAbsent(homeCluster, id -> groups.cluster(new ClusterId(id)))
-                        .call(method, request));
+        GroupCalls cluster = contents.computeIfAbsent(homeCluster, id -> groups.cluster(new ClusterId(id)));
+        return timely(() -> noLeader(cluster.toString()), () -> cluster.call(method, request));
+    }
+
+    private static String noLeader(String cluster) {
+        return "the leader of " + cluster
+                + " did not respond; check that a majority of its voting nodes is running (see: dbfs status)";
     }
 
     /** The system's gateways, storage nodes included: "host:port" of each. */
@@ -283,12 +284,12 @@ public final class SystemAccess implements AutoCloseable {
                 : clusters.stream().map(ClusterStatus::getName).collect(Collectors.joining(", "));
     }
 
-    private <T> T timely(String late, Supplier<T> call) {
+    private <T> T timely(Supplier<String> late, Supplier<T> call) {
         try {
             return call.get();
         } catch (FsException failure) {
             if (failure.errno() == Errno.ETIMEDOUT) {
-                throw explained(CommandFailure.unavailable(late));
+                throw explained(CommandFailure.unavailable(late.get()));
             }
             throwIfExplainedDenial(failure);
             throw failure;
@@ -306,6 +307,7 @@ public final class SystemAccess implements AutoCloseable {
     /** Sends a call to the supernode's leader. */
     public <R> R supernode(RemoteCall<R> call) {
         return timely(
-                "the supernode leader did not respond", () -> groups.supernode().call(call));
+                () -> "the supernode leader did not respond",
+                () -> groups.supernode().call(call));
     }
 }

@@ -137,7 +137,7 @@ public final class GroupCalls {
 
     /** Like {@link #call(RemoteCall, long)}, with the deadline of the calling thread's operation. */
     public <R> R call(RemoteCall<R> call) {
-        return deadline().call(group, left -> call(call, deadlineNanos(left)));
+        return deadline().call(toString(), left -> call(call, deadlineNanos(left)));
     }
 
     /** Returns the deadline of the calling thread's operation. */
@@ -224,7 +224,7 @@ public final class GroupCalls {
 
     /** Like {@link #callOnce(RemoteCall, Misses)}; fails with EIO if no leader was found or it did not reply. */
     public <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
-        return callOnce(RemoteCall.of(method, request), new LastMiss(group));
+        return callOnce(RemoteCall.of(method, request), new LastMiss(toString()));
     }
 
     /**
@@ -312,8 +312,8 @@ public final class GroupCalls {
         }
         switch (failure.getStatus().getCode()) {
             case INVALID_ARGUMENT, PERMISSION_DENIED, UNAUTHENTICATED, RESOURCE_EXHAUSTED -> {
-                LOG.info("{} to {} of {} failed: {}", method, leader, group, brief(failure.getStatus()));
-                throw new FsException(Errno.EIO, group + ": " + brief(failure.getStatus()), failure);
+                LOG.info("{} to {} of {} failed: {}", method, leader, this, brief(failure.getStatus()));
+                throw new FsException(Errno.EIO, this + ": " + brief(failure.getStatus()), failure);
             }
             default -> {
                 // Any other failure may be a crash of this server; another may reply.
@@ -329,8 +329,8 @@ public final class GroupCalls {
         long left = deadlineNanos - waits.nanoTime().getAsLong();
         long pause = (long) (policy.backoffNanos(attempt) * waits.random().nextDouble());
         if (left <= pause) {
-            LOG.info("{} to {} timed out after {} attempts; last: {}", method, group, attempt + 1, lastError);
-            throw new FsException(Errno.ETIMEDOUT, method + " to " + group + ": " + lastError);
+            LOG.info("{} to {} timed out after {} attempts; last: {}", method, this, attempt + 1, lastError);
+            throw new FsException(Errno.ETIMEDOUT, method + " to " + this + ": " + lastError);
         }
         waits.retries().increment();
         try {
@@ -340,14 +340,14 @@ public final class GroupCalls {
         }
     }
 
-    /** The group's name, for log lines. */
+    /** The group's name, for messages. A cluster has only its ID until the supernode has replied. */
     @Override
     public String toString() {
-        return group;
+        return leaders.name().orElse(group);
     }
 
     private FsException interrupted(String method) {
         Thread.currentThread().interrupt();
-        return new FsException(Errno.EINTR, method + " to " + group + " was interrupted");
+        return new FsException(Errno.EINTR, method + " to " + this + " was interrupted");
     }
 }

@@ -2,6 +2,7 @@ package io.dbfs.rpc.leader;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds a group's leader. Thread-safe. */
 public interface LeaderLocator {
@@ -16,6 +17,11 @@ public interface LeaderLocator {
     default Collection<String> candidates(long deadlineNanos) {
         String leader = locate(deadlineNanos);
         return leader.isEmpty() ? List.of() : List.of(leader);
+    }
+
+    /** The name of the group for messages, such as "cluster main", if the locator has learned it. */
+    default Optional<String> name() {
+        return Optional.empty();
     }
 
     /** The process at {@code server} has replied as the leader, or was just named as the leader. */

@@ -9,6 +9,7 @@ import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.Route;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -28,6 +29,7 @@ final class RouteLocator extends FollowedLeader {
     private final LongSupplier nanoTime;
     private final AtomicInteger attemptsWithoutSupernode = new AtomicInteger();
     private volatile Route knownNodes = Route.getDefaultInstance();
+    private volatile Optional<String> name = Optional.empty();
     private volatile String suspect = "";
     private volatile int turn;
 
@@ -52,6 +54,11 @@ final class RouteLocator extends FollowedLeader {
         return leader;
     }
 
+    @Override
+    public Optional<String> name() {
+        return name;
+    }
+
     private Route route(long deadlineNanos) {
         Route known = knownNodes;
         if (attemptsWithoutSupernode.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
@@ -66,6 +73,9 @@ final class RouteLocator extends FollowedLeader {
             GetRoutesReply reply = supernode.call(
                     RemoteCall.of(RegistryGrpc.getGetRoutesMethod(), request), deadlineNanos - reservedForNodes);
             Route route = reply.getRoutesCount() == 0 ? Route.getDefaultInstance() : reply.getRoutes(0);
+            if (!route.getClusterName().isEmpty()) {
+                name = Optional.of("cluster " + route.getClusterName());
+            }
             if (route.getNodesCount() == 0) {
                 return known.toBuilder().setLeader(route.getLeader()).build();
             }

@@ -121,6 +121,33 @@ final class GroupCallsTest {
     }
 
     @Test
+    void aFailureNamesTheClusterAsItsAdministratorDid() {
+        Server supernode = new Server();
+        supernode.reply = GetRoutesReply.newBuilder()
+                .addRoutes(Route.newBuilder().setClusterName("main"))
+                .build()
+                .toByteArray();
+        AtomicLong now = new AtomicLong();
+        GroupCalls.Waits waits = new GroupCalls.Waits(now::get, now::addAndGet, new Random(0));
+        RetryPolicy policy = RetryPolicy.of(Duration.ofSeconds(4));
+        GroupCalls routes = new GroupCalls(
+                "supernode", new FixedLocator(() -> List.of("s:1"), now::get), address -> supernode, policy, waits);
+        GroupCalls cluster = new GroupCalls(
+                "cluster c1",
+                new RouteLocator(new ClusterId(1), true, routes, now::get),
+                address -> first,
+                policy,
+                waits);
+
+        FsException failure = assertThrows(
+                FsException.class,
+                () -> cluster.call(RegistryGrpc.getGetRoutesMethod(), GetRoutesRequest.getDefaultInstance()));
+
+        assertEquals("dbfs.v1.Registry/GetRoutes to cluster main: no leader", failure.getMessage());
+        assertEquals("cluster main", cluster.toString());
+    }
+
+    @Test
     void aResponsiveLeaderIsKeptWhenACallerRunsOutOfTime() {
         for (int round = 0; round < 2; round++) {
             first.slow = true;
