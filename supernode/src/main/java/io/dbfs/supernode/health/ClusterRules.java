@@ -19,7 +19,7 @@ final class ClusterRules {
     static void check(HealthInputs system, Consumer<Finding> found) {
         for (ClusterStatus cluster : system.status().getClustersList()) {
             String subject = "cluster " + cluster.getName();
-            chunks(cluster.getFigures(), subject, found);
+            chunks(cluster, subject, found);
             space(cluster, subject, found);
             if (cluster.getLeader().isEmpty()) {
                 found.accept(new Finding(
@@ -39,7 +39,8 @@ final class ClusterRules {
                 .toList();
     }
 
-    private static void chunks(ClusterFigures figures, String subject, Consumer<Finding> found) {
+    private static void chunks(ClusterStatus cluster, String subject, Consumer<Finding> found) {
+        ClusterFigures figures = cluster.getFigures();
         if (figures.getChunksLost() > 0) {
             found.accept(new Finding(HealthCode.CHUNKS_LOST, subject, count(figures.getChunksLost())));
         }
@@ -50,10 +51,18 @@ final class ClusterRules {
                     figures.getChunksBelowCopies() + " of " + count(figures.getChunks()) + endangered(figures)));
         }
         if (figures.getChunksOverflowed() > 0) {
-            found.accept(new Finding(HealthCode.DISK_CLASS_FULL, subject, count(figures.getChunksOverflowed())));
+            found.accept(new Finding(
+                    HealthCode.DISK_CLASS_FULL,
+                    subject,
+                    count(figures.getChunksOverflowed()) + "; "
+                            + UsableDisks.of(cluster).describeClasses()));
         }
         if (figures.getChunksErasureBlocked() > 0) {
-            found.accept(new Finding(HealthCode.ERASURE_BLOCKED, subject, count(figures.getChunksErasureBlocked())));
+            found.accept(new Finding(
+                    HealthCode.ERASURE_BLOCKED,
+                    subject,
+                    count(figures.getChunksErasureBlocked()) + "; "
+                            + UsableDisks.of(cluster).describeForShards()));
         }
         if (figures.getChunksMisplaced() > 0) {
             found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, count(figures.getChunksMisplaced())));

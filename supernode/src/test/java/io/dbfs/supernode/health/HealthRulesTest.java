@@ -14,6 +14,7 @@ import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DirectoryProtection;
 import io.dbfs.proto.DirectoryStatus;
+import io.dbfs.proto.DiskClass;
 import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
@@ -383,6 +384,37 @@ class HealthRulesTest {
                 .setName("a-disk2")
                 .setAddress("a:7510")
                 .setVotes(false);
+    }
+
+    @Test
+    void blockedErasureCodingNamesTheDisksThatAcceptNoShards() {
+        cluster().getFiguresBuilder().setChunksErasureBlocked(2);
+        assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
+        assertEquals("2 chunks; 3 disks on 3 hosts accept shards", details.get(HealthCode.ERASURE_BLOCKED));
+
+        addNode().setDrains(true);
+        cluster().getNodesBuilder(1).setUsableFreeBytes(0);
+        node().setHealth(Health.DEAD);
+        assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
+        assertEquals(
+                "2 chunks; 1 disk on 1 host accepts shards; b-disk1 is full, c-disk1 is unreachable, a-disk2 is drained",
+                details.get(HealthCode.ERASURE_BLOCKED));
+
+        addNode().setName("a-disk3").setUsableFreeBytes(0);
+        assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
+        assertTrue(details.getOrDefault(HealthCode.ERASURE_BLOCKED, "").endsWith("a-disk2 is drained, and 1 more"));
+    }
+
+    @Test
+    void aFullDiskClassIsReportedWithTheHostsThatHaveSpace() {
+        cluster().getFiguresBuilder().setChunksOverflowed(1);
+        cluster().getNodesBuilderList().forEach(node -> node.getDiskBuilder().setDiskClass(DiskClass.DISK_HDD));
+        addNode().getDiskBuilder().setDiskClass(DiskClass.DISK_SSD);
+        node().setUsableFreeBytes(0);
+        assertTrue(find().contains(HealthCode.DISK_CLASS_FULL));
+        assertEquals(
+                "1 chunk; ssd has space on 1 host, hdd has space on 2 hosts; c-disk1 is full",
+                details.get(HealthCode.DISK_CLASS_FULL));
     }
 
     @Test
