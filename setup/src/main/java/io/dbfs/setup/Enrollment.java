@@ -6,6 +6,7 @@ import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.PrivateDirectory;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
@@ -32,8 +33,6 @@ public final class Enrollment {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
-    /** Part of the supernode's refusal, which has the same error code as that of an invalid token. */
-    private static final String REVOKED_KEY = "(expected: a new key)";
 
     private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
 
@@ -97,7 +96,7 @@ public final class Enrollment {
             request.send(keys);
             return true;
         } catch (CommandFailure refused) {
-            if (String.valueOf(refused.getMessage()).contains(REVOKED_KEY)) {
+            if (String.valueOf(refused.getMessage()).contains(Refusals.REVOKED_KEY)) {
                 return false;
             }
             throw refused;

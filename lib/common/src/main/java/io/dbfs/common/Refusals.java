@@ -10,6 +10,9 @@ import java.lang.invoke.MethodType;
 
 /** Maps failures to the refusals of replies, and back. */
 public final class Refusals {
+    /** Ends the message for a revoked key. Joining hosts match it, because an invalid token has the same errno. */
+    public static final String REVOKED_KEY = "was revoked (expected: a new key)";
+
     /** The getter of each reply class. Unlike protobuf's reflection, it loads no descriptors, which would slow down short commands. */
     private static final ClassValue<MethodHandle> GETTERS = new ClassValue<>() {
         @Override

@@ -3,6 +3,7 @@ package io.dbfs.names.system;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.SecurityTables;
 import io.dbfs.proto.CertificateRecord;
@@ -91,7 +92,7 @@ final class IssuedCertificates {
                             + ")");
         }
         if (all.stream().anyMatch(old -> old.getRevoked() && old.getKeyHash().equals(certificate.getKeyHash()))) {
-            throw new FsException(Errno.EACCES, "this key of " + owner + " was revoked (expected: a new key)");
+            throw new FsException(Errno.EACCES, "this key of " + owner + " " + Refusals.REVOKED_KEY);
         }
         CertificateRecord issued = certificate
                 .setSerial(authorities.getLastSerial() + 1)
