@@ -240,7 +240,11 @@ install_packages() {
 apt_install() (
   policy=/usr/sbin/policy-rc.d
   # Another script must not remove the policy during this installation.
-  exec 9<"${policy%/*}" && flock 9
+  exec 9<"${policy%/*}"
+  flock --timeout 1800 9 || {
+    echo "dbfs: another script has been installing packages for 30 minutes; stop it, and repeat the command" >&2
+    exit 1
+  }
   if [[ ! -e $policy ]]; then
     trap 'rm -f "$policy"' EXIT
     printf '#!/bin/sh\n# Of dbfs, while it installs packages: no service is to start.\nexit 101\n' >"$policy"
