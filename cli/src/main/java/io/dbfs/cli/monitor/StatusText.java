@@ -21,18 +21,13 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
-import io.dbfs.proto.Health;
-import io.dbfs.proto.HostLoad;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.Protection;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeStatus;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -46,9 +41,7 @@ import picocli.CommandLine.Help.Ansi;
  * @param colours from {@link io.dbfs.cli.base.Terminal#colours}
  */
 public record StatusText(Ansi colours) {
-    private static final String NOTHING = "-";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
+    static final String NOTHING = "-";
 
     public String render(GetStatusReply status) {
         boolean fromLeader = !Refusals.refused(status.getRefusal());
@@ -75,7 +68,7 @@ public record StatusText(Ansi colours) {
                     .append(classes(cluster))
                     .append(erasure(cluster))
                     .append(unresponsive(cluster))
-                    .append(nodes(cluster.getNodesList()))
+                    .append(new NodeTable(colours).render(cluster.getNodesList()))
                     .append(NodeText.faults(cluster));
         }
         if (status.getClustersCount() == 0 && fromLeader) {
@@ -232,49 +225,9 @@ public record StatusText(Ansi colours) {
                 .sum();
         long referenced = cluster.getFigures().getReferencedBytes();
         boolean complete =
-                stored >= referenced && cluster.getNodesList().stream().allMatch(StatusText::hasReported);
+                stored >= referenced && cluster.getNodesList().stream().allMatch(NodeTable::hasReported);
         return (complete ? "" : "at least ") + Quantities.describeBytes(stored) + " on disk, "
                 + Quantities.describeBytes(referenced) + (complete ? " of it" : "") + " referenced by files";
-    }
-
-    /** A node that only its cluster lists has no load, and one that failed before the supernode's last election has an empty load. */
-    private static boolean hasReported(NodeStatus node) {
-        return node.hasLoad()
-                && (node.getHealth() == Health.HEALTHY || node.getLoad().getDiskTotalBytes() > 0);
-    }
-
-    private String nodes(List<NodeStatus> nodes) {
-        AlignedTable table = new AlignedTable(
-                "NODE",
-                "NAME",
-                "ADDRESS",
-                "HEALTH",
-                "ROLE",
-                "CPU",
-                "MEMORY",
-                "DISK BUSY",
-                "DISK FREE",
-                "STORED",
-                "VERSION",
-                "CLASS");
-        for (NodeStatus node : NodeText.byHost(nodes, NodeStatus::getHost)) {
-            HostLoad load = node.getLoad();
-            boolean reported = hasReported(node);
-            table.row(
-                    node.getNodeId(),
-                    node.getName(),
-                    node.getAddress(),
-                    Colours.paint(verdict(node), health(node), colours),
-                    node.getHealth() == Health.HEALTHY ? role(node) : NOTHING,
-                    reported ? percent(load.getCpu()) : NOTHING,
-                    reported ? percent(memoryUsed(load)) : NOTHING,
-                    reported ? percent(load.getDiskBusy()) : NOTHING,
-                    reported ? Quantities.describeBytes(node.getUsableFreeBytes()) : NOTHING,
-                    reported ? Quantities.describeBytes(node.getChunkBytes()) : NOTHING,
-                    node.getVersion(),
-                    NodeText.disk(node.getDisk()));
-        }
-        return table.toString();
     }
 
     private static String mounts(List<MountStatus> mounts, boolean fromLeader) {
@@ -306,65 +259,14 @@ public record StatusText(Ansi colours) {
         return Arrays.copyOf(cells, count);
     }
 
-    private static Verdict verdict(NodeStatus node) {
-        boolean expected = node.getStopped() || node.getMaintenanceUntilMillis() != 0;
-        if (node.getHealth() == Health.HEALTHY && !expected) {
-            return Replicas.isIdle(node.getReplica()) ? Verdict.PROBLEM : Verdict.OK;
-        }
-        return node.getHealth() == Health.DEAD && !expected ? Verdict.PROBLEM : Verdict.WARNING;
-    }
-
-    private static String health(NodeStatus node) {
-        long until = node.getMaintenanceUntilMillis();
-        if (until == 0) {
-            return presence(node);
-        }
-        String maintenance = "in maintenance until " + TIME.format(Instant.ofEpochMilli(until));
-        // The node is expected to be unreachable, so it is neither suspect nor dead.
-        return node.getHealth() == Health.HEALTHY || node.getStopped()
-                ? presence(node) + ", " + maintenance
-                : maintenance + ", unreachable for " + node.getSilentMillis() / 1000 + " s";
-    }
-
-    private static String presence(NodeStatus node) {
-        if (node.getStopped()) {
-            return "stopped " + node.getSilentMillis() / 1000 + " s ago";
-        }
-        return switch (node.getHealth()) {
-            case HEALTHY ->
-                Replicas.isIdle(node.getReplica())
-                        ? "replica " + Replicas.state(node.getReplica()).toUpperCase(Locale.ROOT)
-                        : "healthy";
-            case SUSPECT -> "suspect, unreachable for " + node.getSilentMillis() / 1000 + " s";
-            case DEAD -> "DEAD, unreachable for " + node.getSilentMillis() / 1000 + " s";
-            case HEALTH_UNSPECIFIED, UNRECOGNIZED -> "has not reported yet";
-        };
-    }
-
     /** An earlier release reports neither Raft addresses nor votes. */
     private static String role(SupernodeStatus supernode) {
         boolean follows = supernode.getVotes() || supernode.getRaftAddress().isEmpty();
         return follows && !supernode.getLeaving() ? role(supernode.getLeads()) : Replicas.role(supernode);
     }
 
-    private static String role(NodeStatus node) {
-        return !node.getDisk().getPath().isEmpty()
-                        && node.getReplica().getState() == ReplicaState.REPLICA_STATE_UNSPECIFIED
-                ? NodeText.NO_ROLE
-                : role(node.getLeads());
-    }
-
-    private static String role(boolean leads) {
+    static String role(boolean leads) {
         return leads ? "leader" : "follower";
-    }
-
-    private static double memoryUsed(HostLoad load) {
-        long total = load.getMemoryTotalBytes();
-        return total == 0 ? 0 : 1 - (double) load.getMemoryAvailableBytes() / total;
-    }
-
-    private static String percent(double share) {
-        return String.format(Locale.ROOT, "%.0f%%", share * 100);
     }
 
     private static String ago(long millis) {
@@ -395,7 +297,7 @@ public record StatusText(Ansi colours) {
                 || !Replicas.notRunning(status).isEmpty()
                 || status.getClustersList().stream()
                         .flatMap(cluster -> cluster.getNodesList().stream())
-                        .anyMatch(node -> verdict(node) != Verdict.OK);
+                        .anyMatch(node -> NodeTable.verdict(node) != Verdict.OK);
         return warns
                 ? Colours.paint(Verdict.WARNING, "see the warnings below", colours)
                         .toString()

@@ -22,7 +22,6 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
-import io.dbfs.proto.PromoteNodeReply;
 import io.dbfs.server.Servers;
 import io.dbfs.setup.DiskArgument;
 import io.dbfs.setup.HostDisks;
@@ -31,8 +30,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -62,7 +59,10 @@ final class NodeCommand extends BaseCommand {
 
     @Command(
             name = "list",
-            description = "Lists nodes with their host, state, Raft role and stored data.",
+            description = {
+                "Lists nodes with their host, state, Raft role and stored data.",
+                "If nodes share a filesystem, each shows an equal part of its free space. `dbfs status` shows all of it."
+            },
             footer = "dbfs node list")
     void list(@Mixin ClusterOptions system, @Mixin Output.Lines output) {
         for (ClusterStatus cluster : system.admin().clusters()) {
@@ -369,38 +369,5 @@ final class NodeCommand extends BaseCommand {
                     String name) {
         NodePromotion promotion = system.admin().nodes().promotion(name);
         output.print(PromotedNode.of(promotion.cluster().getName(), name, promotion.run()), PromotedNode::print);
-    }
-
-    /** The result of {@code dbfs node promote}. The component names are the JSON format. */
-    private record PromotedNode(
-            String cluster, String node, @Nullable String lastChange, List<String> removed) {
-        static PromotedNode of(String cluster, String node, PromoteNodeReply reply) {
-            long nanos = reply.getLastChangeNanos();
-            return new PromotedNode(
-                    cluster,
-                    node,
-                    nanos == 0
-                            ? null
-                            : Instant.EPOCH
-                                    .plusNanos(nanos)
-                                    .truncatedTo(ChronoUnit.MILLIS)
-                                    .toString(),
-                    reply.getLostList());
-        }
-
-        void print(PrintWriter out) {
-            if (lastChange == null && removed.isEmpty()) {
-                out.println("node " + node + " leads cluster " + cluster + ", and there is no lost node to remove");
-                return;
-            }
-            out.println("node " + node + " now leads cluster " + cluster
-                    + (lastChange == null
-                            ? ""
-                            : "; its last change was made at " + lastChange + ", and any later changes are lost"));
-            if (!removed.isEmpty()) {
-                out.println("Never start these nodes with their old metadata again: " + String.join(", ", removed));
-                out.println("Add new nodes, restart the mounts and gateways, and run: dbfs status --lost");
-            }
-        }
     }
 }

@@ -147,7 +147,7 @@ final class JsonFacts {
         add("retained discard", "", version);
         add("rollback accept", "", "cli.storage.RollbackCommand$Result");
         // A promotion needs a cluster that has lost its quorum.
-        shape.addDeclared("node promote ", load("cli.server.NodeCommand$PromotedNode"));
+        shape.addDeclared("node promote ", load("cli.server.PromotedNode"));
     }
 
     private void addHostCommands() throws IOException {

@@ -58,8 +58,11 @@ public final class NodeText {
         }
         return node.getHealth() == Health.HEALTHY
                 ? "healthy"
-                : node.getHealth().name().toLowerCase(Locale.ROOT) + ", unreachable for "
-                        + node.getSilentMillis() / 1000 + " s";
+                : node.getHealth().name().toLowerCase(Locale.ROOT) + ", " + unreachable(node.getSilentMillis());
+    }
+
+    public static String unreachable(long millis) {
+        return "unreachable for " + millis / 1000 + " s";
     }
 
     /** Returns the node's host, with the zone if one is named. */
