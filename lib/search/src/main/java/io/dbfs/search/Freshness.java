@@ -78,7 +78,7 @@ public final class Freshness {
             while (!index.isSized(group)) {
                 if (nanoTime.getAsLong() - deadlineNanos >= 0) {
                     throw new FsException(
-                            Errno.ETIMEDOUT, "cluster " + group + " did not report its file sizes in time");
+                            Errno.ETIMEDOUT, groups.describe(group) + " did not report its file sizes in time");
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
@@ -91,7 +91,8 @@ public final class Freshness {
         Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
         if (!known || position.isEmpty()) {
             throw new FsException(
-                    Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
+                    Errno.ETIMEDOUT,
+                    "the " + index.name() + " did not start indexing " + groups.describe(group) + " in time");
         }
         long last;
         try (LogQuery query = query(group, position, deadlineNanos, CALL_NANOS)) {
@@ -100,8 +101,8 @@ public final class Freshness {
         if (!index.await(group, last, deadlineNanos)) {
             throw new FsException(
                     Errno.ETIMEDOUT,
-                    "the " + index.name() + " has not caught up with " + name(group) + " in time: change " + last
-                            + " is missing");
+                    "the " + index.name() + " has not caught up with " + groups.describe(group) + " in time: change "
+                            + last + " is missing");
         }
     }
 
@@ -186,7 +187,7 @@ public final class Freshness {
                 LOG.debug(
                         "the {} may lack recent changes: no leader of {} has answered",
                         index.name(),
-                        name(query.group()));
+                        groups.describe(query.group()));
                 outages.failed(query.group(), beganNanos, query.call().lastAttemptEndedNanos(), nowNanos);
             }
         }
@@ -244,13 +245,9 @@ public final class Freshness {
         }
     }
 
-    private static FsException unanswered(int group, MethodDescriptor<?, ?> method) {
+    private FsException unanswered(int group, MethodDescriptor<?, ?> method) {
         return new FsException(
                 Errno.ETIMEDOUT,
-                "no leader of " + name(group) + " has answered " + method.getBareMethodName() + " in time");
-    }
-
-    private static String name(int group) {
-        return group == GroupLogs.NAMES ? "the supernode" : "cluster " + group;
+                "no leader of " + groups.describe(group) + " has answered " + method.getBareMethodName() + " in time");
     }
 }

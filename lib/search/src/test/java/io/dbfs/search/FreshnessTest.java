@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Message;
+import io.dbfs.common.FsException;
 import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.InodeType;
@@ -16,6 +17,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,6 +68,30 @@ final class FreshnessTest extends ScriptedServers {
 
             names.index(names.create(IndexedNamespace.ROOT, "f", InodeType.REGULAR, 0644));
             assertEquals(Progress.PARTIAL, freshness.awaitExact(feed, System.nanoTime()));
+        }
+    }
+
+    @Test
+    void aTimeoutNamesTheCluster() throws Exception {
+        routes.addRoutesBuilder()
+                .setClusterId(1)
+                .setClusterName("main")
+                .addNodesBuilder()
+                .setAddress(LEADER);
+        try (IndexedNamespace names = new IndexedNamespace();
+                IndexFeed feed = names.feedAt(LAST_CHANGE, groups)) {
+            names.index(names.create(IndexedNamespace.ROOT, "f", InodeType.REGULAR, 0644));
+            AtomicLong seconds = new AtomicLong();
+            Freshness hurried = new Freshness(
+                    groups,
+                    channels,
+                    () -> Duration.ofSeconds(seconds.incrementAndGet()).toNanos());
+
+            FsException failure = assertThrows(
+                    FsException.class,
+                    () -> hurried.await(feed, Duration.ofSeconds(20).toNanos()));
+
+            assertEquals("cluster main did not report its file sizes in time", failure.getMessage());
         }
     }
 

@@ -112,10 +112,18 @@ public final class ReleaseWorker implements ReleasePause {
         String leader = leader(cluster);
         if (leader.isEmpty() || isPaused()) {
             return CompletableFuture.failedFuture(new FsException(
-                    Errno.EAGAIN, "cluster " + cluster.value() + " has no leader, or a backup is in progress"));
+                    Errno.EAGAIN, "cluster " + name(cluster) + " has no leader, or a backup is in progress"));
         }
         state.requireNoRollback();
         return inodes.isEmpty() ? CompletableFuture.completedFuture(null) : dropper.drop(leader, inodes);
+    }
+
+    private String name(ClusterId id) {
+        return state.readHere(NamesReader::clusters).stream()
+                .filter(cluster -> cluster.getId() == id.value())
+                .map(RegisteredCluster::getName)
+                .findFirst()
+                .orElseGet(id::toString);
     }
 
     private synchronized boolean isPaused() {

@@ -1,6 +1,8 @@
 package io.dbfs.supernode.namespace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,13 @@ class ReleaseWorkerTest implements ContentsDropper {
         reportLeader();
         worker.tick();
         assertEquals(0, pending());
+    }
+
+    @Test
+    void aRefusedDropNamesTheCluster() {
+        CompletionException failure = assertThrows(CompletionException.class, worker.drop(cluster, List.of())::join);
+
+        assertTrue(failure.toString().contains("cluster local has no leader"), failure::toString);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ public final class GroupLogs {
     private final ScheduledExecutorService timer;
     private volatile Map<Integer, List<String>> replicas = Map.of();
     private volatile Map<Integer, List<String>> servers = Map.of();
+    private volatile Map<Integer, String> names = Map.of();
 
     private volatile boolean isStopped;
 
@@ -102,6 +104,8 @@ public final class GroupLogs {
                 if (!Refusals.refused(all.getRefusal()) && !Refusals.refused(serving.getRefusal())) {
                     replicas = replicas(all);
                     servers = replicas(serving);
+                    names = all.getRoutesList().stream()
+                            .collect(Collectors.toUnmodifiableMap(Route::getClusterId, Route::getClusterName));
                     return;
                 }
             } catch (StatusRuntimeException e) {
@@ -128,6 +132,11 @@ public final class GroupLogs {
                     route.getNodesList().stream().map(NodeAddress::getAddress).toList());
         }
         return Map.copyOf(all);
+    }
+
+    /** Returns the name of a group for use in a message. */
+    public String describe(int group) {
+        return group == NAMES ? "the supernode" : "cluster " + names.getOrDefault(group, Integer.toString(group));
     }
 
     /** host:port of the APIs of a group's replicas, as known; maybe none. */

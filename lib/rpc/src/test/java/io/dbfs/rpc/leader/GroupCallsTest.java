@@ -99,17 +99,7 @@ final class GroupCallsTest {
                         .addNodes(NodeAddress.newBuilder().setAddress("b:1")))
                 .build()
                 .toByteArray();
-        AtomicLong now = new AtomicLong();
-        GroupCalls.Waits waits = new GroupCalls.Waits(now::get, now::addAndGet, new Random(0));
-        RetryPolicy policy = RetryPolicy.of(Duration.ofSeconds(4));
-        GroupCalls routes = new GroupCalls(
-                "supernode", new FixedLocator(() -> List.of("s:1"), now::get), address -> supernode, policy, waits);
-        GroupCalls cluster = new GroupCalls(
-                "cluster",
-                new RouteLocator(new ClusterId(1), true, routes, now::get),
-                Map.<String, Channel>of("a:1", first, "b:1", second)::get,
-                policy,
-                waits);
+        GroupCalls cluster = clusterRoutedBy(supernode);
         assertEquals("a:1", cluster.leader(cluster.deadlineNanos()));
         first.stopped = true;
         supernode.stopped = isDown;
@@ -127,17 +117,7 @@ final class GroupCallsTest {
                 .addRoutes(Route.newBuilder().setClusterName("main"))
                 .build()
                 .toByteArray();
-        AtomicLong now = new AtomicLong();
-        GroupCalls.Waits waits = new GroupCalls.Waits(now::get, now::addAndGet, new Random(0));
-        RetryPolicy policy = RetryPolicy.of(Duration.ofSeconds(4));
-        GroupCalls routes = new GroupCalls(
-                "supernode", new FixedLocator(() -> List.of("s:1"), now::get), address -> supernode, policy, waits);
-        GroupCalls cluster = new GroupCalls(
-                "cluster c1",
-                new RouteLocator(new ClusterId(1), true, routes, now::get),
-                address -> first,
-                policy,
-                waits);
+        GroupCalls cluster = clusterRoutedBy(supernode);
 
         FsException failure = assertThrows(
                 FsException.class,
@@ -170,6 +150,21 @@ final class GroupCallsTest {
 
         assertEquals(List.of(), first.asked);
         assertEquals(List.of(CALL), second.asked);
+    }
+
+    /** Returns calls to a cluster whose retries take simulated time. */
+    private GroupCalls clusterRoutedBy(Server supernode) {
+        AtomicLong now = new AtomicLong();
+        GroupCalls.Waits waits = new GroupCalls.Waits(now::get, now::addAndGet, new Random(0));
+        RetryPolicy policy = RetryPolicy.of(Duration.ofSeconds(4));
+        GroupCalls routes = new GroupCalls(
+                "supernode", new FixedLocator(() -> List.of("s:1"), now::get), address -> supernode, policy, waits);
+        return new GroupCalls(
+                "cluster c1",
+                new RouteLocator(new ClusterId(1), true, routes, now::get),
+                Map.<String, Channel>of("a:1", first, "b:1", second)::get,
+                policy,
+                waits);
     }
 
     private void callWithoutTime() {
