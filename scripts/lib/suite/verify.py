@@ -43,8 +43,10 @@ STEPS = {
                     scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
     "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
                scripts("s3"), uses_host_ports=True),
-    "backups": Step("content backups: the loss of a site, and two versions of restic with S3; needs micromamba",
-                    scripts("systemd-test site_loss", "backups"), uses_host_ports=True),
+    "site": Step("the loss of a site and its restore from content backups, on Debian machines with systemd",
+                 scripts("systemd-test site_loss")),
+    "backups": Step("content backups with two versions of restic and remote repositories; needs micromamba",
+                    scripts("backups"), uses_host_ports=True),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
@@ -68,7 +70,7 @@ STEPS = {
     "helm": Step("helm install, upgrade and uninstall in such a cluster", scripts("kubernetes-test helm")),
 }
 # The steps spend much of their time waiting for timeouts, downloads and single threads.
-STEPS_AT_ONCE = 2
+STEPS_AT_ONCE = 3
 # This builds DBFS and its class archives for all steps.
 BUILD = "scripts/lib/archive-classes"
 
@@ -80,7 +82,7 @@ HELP = """\
 usage: scripts/verify [--restart | --failed | STEP...]
 
 Tests the installation of DBFS and its use by third-party programs. Without an argument, it runs the following steps,
-up to two at a time, and continues an interrupted run on the same tree. The output of each step goes to
+up to three at a time, and continues an interrupted run on the same tree. The output of each step goes to
 target/verify/STEP.log, and scripts/test --status shows the results. Most steps need root. It installs missing Debian
 packages first, but not micromamba.
 
