@@ -15,7 +15,7 @@ from pathlib import Path
 from . import build
 from .checkout import Checkout
 from .jvm import Limits, Transcript, run_jvm
-from .plan import Job, Plan
+from .plan import SYSTEM_MODULE, Job, Plan
 from .processes import has_scratch_disks, isolation, scratch_disk
 from .record import Result
 
@@ -125,12 +125,20 @@ class Runner:
             f"-XX:ErrorFile={self.logs}/crash-of-{job.classes[0].name}.log",
             *self.checkout.maven_property(job.module, "surefire.argLine").split(),
             *(f"-D{name}={value}" for name, value in properties.items()),
-            "-cp",
-            os.pathsep.join(build.class_path(self.checkout, job.module)),
+            *self.class_options(job.module),
             "io.dbfs.testing.TestRunner",
             self.settings.tags,
             *(test.name + (f"#{methods[test.name]}" if test.name in methods else "") for test in job.classes),
         ]
+
+    def class_options(self, module: str) -> list[str]:
+        entries = build.class_path(self.checkout, module)
+        archive = build.class_archive(self.checkout)
+        if module != SYSTEM_MODULE or not archive.exists():
+            return ["-cp", os.pathsep.join(entries)]
+        # The JVM uses the archive only if its jars are at the start of the class path.
+        entries.sort(key=lambda entry: not entry.endswith(".jar"))
+        return [f"-XX:SharedArchiveFile={archive}", "-Xlog:cds=off", "-cp", os.pathsep.join(entries)]
 
     def report(self, result: Result) -> None:
         with self.lock:

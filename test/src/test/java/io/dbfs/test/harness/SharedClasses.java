@@ -50,7 +50,7 @@ final class SharedClasses {
         String jars = Stream.of(CLASS_PATH.split(File.pathSeparator))
                 .filter(entry -> entry.endsWith(".jar"))
                 .collect(Collectors.joining(File.pathSeparator));
-        return List.of("-XX:SharedArchiveFile=" + archive(jars), "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-cp", jars);
+        return List.of("-XX:SharedArchiveFile=" + archive(jars), "-Xlog:cds=off", "-cp", jars);
     }
 
     private static Path archive(String jars) {
@@ -81,48 +81,90 @@ final class SharedClasses {
         try {
             // The second move is atomic, so that a killed run leaves no incomplete archive.
             Path complete = archive.resolveSibling(archive.getFileName() + ".new");
-            Files.move(record(directory, jars), complete, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(dump(directory, jars), complete, StandardCopyOption.REPLACE_EXISTING);
             Files.move(complete, archive, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Shell.run(Path.of("/"), "rm -rf '" + directory + "'");
         }
     }
 
-    /** Runs a system that serves a file, and is stopped again. */
-    private static Path record(Path directory, String jars) throws IOException {
+    /** The archive is a static one, because a dynamic one cannot hold the classes of picocli or of several processes. */
+    private static Path dump(Path directory, String jars) throws IOException {
+        Path list = Files.write(directory.resolve("classes"), record(directory, jars));
         Path archive = directory.resolve("classes.jsa");
-        Path mountPoint = Files.createDirectory(directory.resolve("mnt"));
-        Path log = directory.resolve("log");
-        List<String> flags = new ArrayList<>(List.of("-XX:ArchiveClassesAtExit=" + archive, "-cp", jars));
-        Process system = DbfsCommand.builder(
-                        flags,
-                        HEAP_MEGABYTES,
-                        List.of(
-                                "up",
-                                mountPoint.toString(),
-                                "--data",
-                                directory.resolve("data").toString()))
+        Path log = directory.resolve("dump.log");
+        Process dump = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xshare:dump",
+                        "-XX:+UseSerialGC",
+                        "-XX:SharedClassListFile=" + list,
+                        "-XX:SharedArchiveFile=" + archive,
+                        "-cp",
+                        jars)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
+        awaitSuccess(dump, log);
+        return archive;
+    }
+
+    /** Returns the classes that are loaded by a system that serves a file, and by a command. */
+    private static List<String> record(Path directory, String jars) throws IOException {
+        Path mountPoint = Files.createDirectory(directory.resolve("mnt"));
+        Process system = startRecording(directory, jars, "up", mountPoint.toString(), "--data", directory + "/data");
         try {
             Await.until(
                     "a file is served",
                     TIMEOUT,
                     () -> Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse")
                             && Shell.run(mountPoint, "echo text >file; cat file")
-                                    .equals("text\n"));
+                                    .equals("text\n")
+                            && Files.readString(directory.resolve("up.log")).contains(mountPoint.toString()));
+            awaitSuccess(startRecording(directory, jars, "status"), directory.resolve("status.log"));
             system.destroy();
-            if (!system.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            awaitExit(system, directory.resolve("up.log"));
+        } finally {
+            system.destroyForcibly();
+        }
+        // The IDs are only unique within one list. The classes of other loaders refer to them, and are left out.
+        return Stream.concat(
+                        Files.readAllLines(directory.resolve("up.classes")).stream(),
+                        Files.readAllLines(directory.resolve("status.classes")).stream())
+                .filter(line -> !line.contains(" source: "))
+                .map(line -> line.replaceFirst(" id: \\d+$", ""))
+                .distinct()
+                .toList();
+    }
+
+    /** Starts a command, whose output and list of classes go to files that are named after it. */
+    private static Process startRecording(Path directory, String jars, String... arguments) throws IOException {
+        List<String> flags =
+                List.of("-XX:DumpLoadedClassList=" + directory.resolve(arguments[0] + ".classes"), "-cp", jars);
+        ProcessBuilder builder = DbfsCommand.builder(flags, HEAP_MEGABYTES, List.of(arguments));
+        builder.environment().put("DBFS_RUN", directory.resolve("run").toString());
+        return builder.redirectErrorStream(true)
+                .redirectOutput(directory.resolve(arguments[0] + ".log").toFile())
+                .start();
+    }
+
+    private static void awaitSuccess(Process process, Path log) throws IOException {
+        if (awaitExit(process, log) != 0) {
+            throw new AssertionError("cannot create the archive of classes:\n" + Files.readString(log));
+        }
+    }
+
+    private static int awaitExit(Process process, Path log) throws IOException {
+        try {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError(
-                        "the system that makes an archive of classes does not end:\n" + Files.readString(log));
+                        "a process that creates the archive of classes has not exited:\n" + Files.readString(log));
             }
+            return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
         } finally {
-            system.destroyForcibly();
+            process.destroyForcibly();
         }
-        return archive;
     }
 }
