@@ -390,7 +390,7 @@ final class NewFiles {
     synchronized void requireHome(ClusterId home, List<InodeId> inodes) {
         for (InodeId inode : inodes) {
             if (!moved.getOrDefault(inode.value(), home).equals(home)) {
-                throw new FsException(Errno.ESTALE, inode + " has left cluster " + home + ", which did not answer");
+                throw new FsException(Errno.ESTALE, inode + " has left its cluster, which did not answer");
             }
         }
     }

@@ -61,7 +61,7 @@ record UsableDisks(List<NodeStatus> disks) {
             return Optional.of("unreachable");
         }
         if (node.getDrains()) {
-            return Optional.of(node.getChunkBytes() == 0 ? "drained" : "being drained");
+            return Optional.of("marked for draining or removal");
         }
         return node.getUsableFreeBytes() == 0 ? Optional.of("full") : Optional.empty();
     }

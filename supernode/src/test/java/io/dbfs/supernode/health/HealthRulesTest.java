@@ -392,18 +392,18 @@ class HealthRulesTest {
         assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
         assertEquals("2 chunks; 3 disks on 3 hosts accept shards", details.get(HealthCode.ERASURE_BLOCKED));
 
-        addNode().setDrains(true).setChunkBytes(1);
+        addNode().setDrains(true);
         cluster().getNodesBuilder(1).setUsableFreeBytes(0);
         node().setHealth(Health.DEAD);
         assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
         assertEquals(
-                "2 chunks; 1 disk on 1 host accepts shards; b-disk1 is full, c-disk1 is unreachable, a-disk2 is being drained",
+                "2 chunks; 1 disk on 1 host accepts shards; b-disk1 is full, c-disk1 is unreachable,"
+                        + " a-disk2 is marked for draining or removal",
                 details.get(HealthCode.ERASURE_BLOCKED));
 
-        cluster().getNodesBuilder(3).setChunkBytes(0);
         addNode().setName("a-disk3").setUsableFreeBytes(0);
         assertTrue(find().contains(HealthCode.ERASURE_BLOCKED));
-        assertTrue(details.getOrDefault(HealthCode.ERASURE_BLOCKED, "").endsWith("a-disk2 is drained, and 1 more"));
+        assertTrue(details.getOrDefault(HealthCode.ERASURE_BLOCKED, "").endsWith("or removal, and 1 more"));
     }
 
     @Test
