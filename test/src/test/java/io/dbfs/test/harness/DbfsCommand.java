@@ -49,7 +49,15 @@ public final class DbfsCommand {
     }
 
     /** How it ended and what it printed. */
-    public record Result(int status, String out, String err) {}
+    public record Result(int status, String out, String err) {
+        /** Returns the standard output, and fails unless the status is 0. */
+        public String requireSuccess(String command) {
+            if (status != 0) {
+                throw new AssertionError("exit status " + status + " of dbfs " + command + "\n" + out + err);
+            }
+            return out;
+        }
+    }
 
     /** Runs it to its end. */
     public static Result run(String... arguments) {

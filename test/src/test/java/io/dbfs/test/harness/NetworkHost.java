@@ -2,6 +2,7 @@ package io.dbfs.test.harness;
 
 import io.dbfs.fuse.mount.MountPointLock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something like a host: processes that see only each other, a network interface, and /etc, /var and /run of their own. All of it belongs
@@ -50,6 +52,8 @@ public final class NetworkHost implements AutoCloseable {
 
     /** Variables for every process that is started on this host, as NAME=VALUE. */
     private final List<String> environment = new ArrayList<>();
+
+    private @Nullable ResidentCommands resident;
 
     private NetworkHost(Path directory, Process holder, ProcessHandle first) {
         this.directory = directory;
@@ -163,17 +167,27 @@ public final class NetworkHost implements AutoCloseable {
 
     /** Runs {@code dbfs} on this host; fails unless it exits 0. Returns what it printed on standard output. */
     public String dbfs(String... arguments) {
-        DbfsCommand.Result result = tryDbfs(arguments);
-        if (result.status() != 0) {
-            throw new AssertionError("exit status " + result.status() + " of dbfs " + String.join(" ", arguments) + "\n"
-                    + result.out() + result.err());
-        }
-        return result.out();
+        return tryDbfs(arguments).requireSuccess(String.join(" ", arguments));
     }
 
     /** Runs {@code dbfs} on this host, which may fail. */
     public DbfsCommand.Result tryDbfs(String... arguments) {
         return DbfsCommand.runIn(enter(), arguments);
+    }
+
+    /**
+     * As {@link #tryDbfs}, in a process that stays on this host for further commands. This is for commands that only call
+     * the servers. Their log messages go to commands.log, and later changes of the environment do not apply to them.
+     */
+    public synchronized DbfsCommand.Result tryDbfsResident(String... arguments) {
+        try {
+            if (resident == null || !resident.isAlive()) {
+                resident = new ResidentCommands(enter(), directory.resolve("commands.log"));
+            }
+            return resident.run(arguments);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** As {@link #tryDbfs}, as a user whom access(2) denies root's files. It can still load the classes of the build. */

@@ -1,6 +1,7 @@
 package io.dbfs.test.security;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.NetworkHost;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +13,9 @@ import java.util.regex.Pattern;
 record DiskHost(NetworkHost network) {
     static final String DISKS = "/var/lib/dbfs/";
     static final Duration WITHIN = Duration.ofMinutes(3);
+    /** These commands only call the servers. Those that change the host get a process of their own. */
+    private static final Pattern CLIENT_COMMAND = Pattern.compile(
+            "status|health|why|whatif|info|get|put|policy|quota|snapshot|token|export|cluster set|gc|scrub|fsck|node (list|drain|undrain)");
 
     void format(String... disks) {
         for (String disk : disks) {
@@ -35,7 +39,14 @@ record DiskHost(NetworkHost network) {
 
     /** Runs a command, in which {@code @} stands for the directory of the disks. */
     String dbfs(String command) {
-        return network.dbfs(command.replaceAll("(?<=[ :])@", DISKS).split(" "));
+        return attempt(command).requireSuccess(command);
+    }
+
+    private DbfsCommand.Result attempt(String command) {
+        String[] arguments = command.replaceAll("(?<=[ :])@", DISKS).split(" ");
+        return CLIENT_COMMAND.matcher(command).lookingAt()
+                ? network.tryDbfsResident(arguments)
+                : network.tryDbfs(arguments);
     }
 
     List<String> storageProcesses() {
@@ -66,7 +77,7 @@ record DiskHost(NetworkHost network) {
         String[] last = {""};
         try {
             Await.until(command, WITHIN, () -> {
-                last[0] = network.tryDbfs(command.split(" ")).out();
+                last[0] = attempt(command).out();
                 return condition.test(last[0]);
             });
         } catch (AssertionError e) {

@@ -77,7 +77,7 @@ final class ManyDisksIT {
         second.dbfs("node add @added");
         first.awaitNodes(7, ":7500 .* healthy +storage ");
         assertTrue(first.dbfs("node list").matches("(?s).* b-disk2 .* b-disk3 .* c .*"));
-        assertTrue(first.dbfs("status").matches("(?s).* b-disk2 .* b-disk3 .* c .*"));
+        first.await("status", status -> status.matches("(?s).* b-disk2 .* b-disk3 .* c .*"));
         write("spread");
         assertEquals(1, second.network().tryDbfs("node", "detach", "b-disk3").status());
         first.dbfs("node drain b-disk3 --wait");
