@@ -36,7 +36,7 @@ class Job:
 class Plan:
     # These run before the modules, beside the first systems.
     architecture: list[Job]
-    # These start systems of several processes. While modules are left, they run one at a time.
+    # These start systems of several processes, so few of them run at a time.
     systems: list[Job]
     # These run their servers in a single process, beside the systems.
     modules: list[Job]

@@ -26,12 +26,12 @@ class Settings:
     tags: str
     # The system properties of each JVM.
     properties: dict[str, str]
-    # How many JVMs run the tests of modules beside the one that runs a system.
+    # How many systems of several processes run at the same time. Without namespaces, it is always one.
+    system_jvms: int
+    # How many JVMs run the tests of modules beside them.
     module_jvms: int
     # Their nice value.
     module_nice: int
-    # Whether one of these JVMs runs a second system when no module is left. This needs namespaces.
-    second_system: bool
     hang_seconds: float
     # The value of time.monotonic() at which the run stops.
     deadline: float
@@ -76,10 +76,8 @@ class Runner:
 
     def run_lanes(self, plan: Plan) -> None:
         systems, modules = as_queue(plan.systems), as_queue(plan.architecture + plan.modules)
-        lanes = [[Source(systems), Source(modules)]]
+        lanes = [[Source(systems), Source(modules)] for _ in range(self.settings.system_jvms if self.isolation else 1)]
         lanes += [[Source(modules, self.settings.module_nice)] for _ in range(self.settings.module_jvms)]
-        if self.settings.second_system and self.isolation and len(lanes) > 1:
-            lanes[1].append(Source(systems))
         with ThreadPoolExecutor(len(lanes)) as threads:
             try:
                 for running in [threads.submit(self.run_lane, *lane) for lane in enumerate(lanes)]:

@@ -19,7 +19,8 @@ GATE, ALL = "gate", "all"
 # Longer than any single wait of a test, so that the test can report what it was waiting for.
 HANG_SECONDS = 15 * 60
 # Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
-# longest, so fewer other tests compete with them, and at a lower priority.
+# longest, so two of them run at a time. Fewer other tests compete with them, and at a lower priority.
+SYSTEM_JVMS = {GATE: 1, ALL: 2}
 MODULE_JVMS = {GATE: 3, ALL: 2}
 MODULE_NICE = {GATE: 0, ALL: 5}
 
@@ -113,11 +114,10 @@ class Run:
         return Settings(
             tags=options.tag_expression(),
             properties=options.system_properties(),
+            system_jvms=SYSTEM_JVMS[self.suite] if options.is_standard() else 1,
             # Output on the terminal is only readable if one JVM runs at a time.
             module_jvms=0 if options.only else MODULE_JVMS[self.suite],
             module_nice=MODULE_NICE[self.suite],
-            # The systems of the complete suite outlast the modules, and one system uses about one core.
-            second_system=self.suite == ALL,
             # Single tests outside the two suites can run for hours.
             hang_seconds=math.inf if options.only or options.tag or options.properties else HANG_SECONDS,
             deadline=self.start + options.minutes * 60 if options.minutes else math.inf,

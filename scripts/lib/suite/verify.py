@@ -26,6 +26,8 @@ class Step:
     commands: list[str]
     # Whether its servers listen on this host's loopback interface, because it needs the network for downloads.
     uses_host_ports: bool = False
+    # The steps that also run when this one is named.
+    includes: tuple[str, ...] = ()
 
 
 def scripts(*commands: str) -> list[str]:
@@ -45,8 +47,8 @@ STEPS = {
                scripts("s3"), uses_host_ports=True),
     "site": Step("the loss of a site and its restore from content backups, on Debian machines with systemd",
                  scripts("systemd-test site_loss")),
-    "backups": Step("content backups with two versions of restic and remote repositories; needs micromamba",
-                    scripts("backups"), uses_host_ports=True),
+    "backups": Step("content backups with two restic versions and remote targets; includes site; needs micromamba",
+                    scripts("backups"), uses_host_ports=True, includes=("site",)),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
@@ -121,7 +123,7 @@ def may_overlap(first: str, second: str) -> bool:
 
 
 def run_all(names: list[str], record: Record) -> None:
-    waiting = list(dict.fromkeys(names))
+    waiting = list(names)
     running: dict[Future[Result], str] = {}
     stopped = threading.Event()
     # Without namespaces, the steps would see each other's systems.
@@ -152,6 +154,8 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     for name in options.steps:
         if name not in STEPS and name not in explore.PARTS:
             raise UsageError(f"{name}: no such step; expected one of: {' '.join([*STEPS, *explore.PARTS])}")
+    included = [other for name in options.steps if name in STEPS for other in STEPS[name].includes]
+    options.steps = list(dict.fromkeys(options.steps + included))
     return options
 
 

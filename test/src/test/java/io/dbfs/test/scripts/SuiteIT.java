@@ -170,7 +170,7 @@ final class SuiteIT {
     }
 
     @Test
-    void theCompleteSuiteRunsTwoSystemsAtEqualPriorityWhenNoModuleIsLeft() throws IOException {
+    void theCompleteSuiteRunsTwoSystemsAtEqualPriority() throws IOException {
         assumeTrue(User.isRoot(), "namespaces need root");
         for (String name : List.of("FirstIT", "SecondIT")) {
             checkout.addSystemClass(name, """
@@ -241,6 +241,14 @@ final class SuiteIT {
 
         assertEnd(0, checkout.run("$suite verify s3 sdks nfs"), "\n3 passed, 0 failed");
         assertEquals("nfs\ns3\nsdks\n", checkout.run("cat ../ran").text());
+    }
+
+    @Test
+    void verifyOfBackupsIncludesTheLossOfASite() throws IOException {
+        addSteps();
+
+        assertEnd(0, checkout.run("$suite verify backups"), "\n2 passed, 0 failed");
+        assertEquals("backups\nsystemd-test\n", checkout.run("sort ../ran").text());
     }
 
     /** Each step only notes that it has run. */
