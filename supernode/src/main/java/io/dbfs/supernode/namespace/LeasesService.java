@@ -1,5 +1,6 @@
 package io.dbfs.supernode.namespace;
 
+import com.google.common.collect.Comparators;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -7,11 +8,13 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.runtime.LogState;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.LeaseCommands;
 import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.lease.LeaseTimes;
 import io.dbfs.names.lease.LeasedRecords;
+import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.AppliedOperation;
@@ -33,6 +36,8 @@ import io.dbfs.supernode.group.SupernodeState;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,6 +73,8 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     private final InvalidationSubscribers subscribers;
     private final BooleanSupplier diskExhausted;
     private final InstantSource clock;
+    /** Only used by {@link #tick}. */
+    private Instant lastAging = Instant.EPOCH;
 
     private record Fetched(FetchEntriesReply reply, JournalState holder) {}
 
@@ -294,19 +301,35 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             subscribers.invalidateAll(journal.getSession());
             inBackground(LeaseCommand.newBuilder().setRevoke(journal.getId()), "revoking journal " + journal.getId());
         }
-        state
-                .readHere(names -> names.leases()
-                        .abandonedJournals(names.elapsedNanos(), BackgroundTimer.REVOKED_JOURNAL.duration()))
-                .stream()
+        List<JournalState> abandoned = state.readHere(names ->
+                names.leases().abandonedJournals(names.elapsedNanos(), BackgroundTimer.REVOKED_JOURNAL.duration()));
+        if (abandoned.isEmpty()) {
+            ageRevokedJournals();
+        } else {
+            JournalState journal = abandoned.get(0);
+            LOG.info(
+                    "discarding the revoked journal of session {}, whose mount has not returned", journal.getSession());
+            inBackground(
+                    LeaseCommand.newBuilder().setDiscard(journal.getId()), "discarding journal " + journal.getId());
+        }
+    }
+
+    /**
+     * Only commits advance the log's elapsed time, so revoked journals would never expire on an idle system. A repeated
+     * revocation is a commit that changes nothing else.
+     */
+    private void ageRevokedJournals() {
+        Duration shorter = Comparators.min(BackgroundTimer.REVOKED_JOURNAL.duration(), LogState.ELAPSED_STEP_MAX);
+        Instant now = clock.instant();
+        if (Duration.between(lastAging, now).abs().compareTo(shorter.dividedBy(4)) < 0) {
+            return;
+        }
+        lastAging = now;
+        state.readHere(names -> names.leases().journals()).stream()
+                .filter(LeaseTable::isRevoked)
                 .findFirst()
-                .ifPresent(journal -> {
-                    LOG.info(
-                            "discarding the revoked journal of session {}, whose mount has not returned",
-                            journal.getSession());
-                    inBackground(
-                            LeaseCommand.newBuilder().setDiscard(journal.getId()),
-                            "discarding journal " + journal.getId());
-                });
+                .ifPresent(journal -> inBackground(
+                        LeaseCommand.newBuilder().setRevoke(journal.getId()), "aging journal " + journal.getId()));
     }
 
     private void inBackground(LeaseCommand.Builder command, String description) {
