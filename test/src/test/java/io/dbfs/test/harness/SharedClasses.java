@@ -1,5 +1,7 @@
 package io.dbfs.test.harness;
 
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -10,8 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,58 +114,66 @@ final class SharedClasses {
         return archive;
     }
 
-    /** Returns the classes that are loaded by a system that serves a file, and by a command. */
+    /** Returns the classes that are loaded by the processes of a system with TLS that serves a file, and by a command. */
     private static List<String> record(Path directory, String jars) throws IOException {
-        Path mountPoint = Files.createDirectory(directory.resolve("mnt"));
-        Process system = startRecording(directory, jars, "up", mountPoint.toString(), "--data", directory + "/data");
-        try {
-            Await.until(
-                    "a file is served",
-                    TIMEOUT,
-                    () -> Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse")
-                            && Shell.run(mountPoint, "echo text >file; cat file")
-                                    .equals("text\n")
-                            && Files.readString(directory.resolve("up.log")).contains(mountPoint.toString()));
-            awaitSuccess(startRecording(directory, jars, "status"), directory.resolve("status.log"));
-            system.destroy();
-            awaitExit(system, directory.resolve("up.log"));
-        } finally {
-            system.destroyForcibly();
+        List<Path> lists = new ArrayList<>();
+        DbfsLauncher recorder = arguments -> {
+            Path list = directory.resolve(lists.size() + ".classes");
+            lists.add(list);
+            ProcessBuilder builder = DbfsCommand.builder(
+                    List.of("-XX:DumpLoadedClassList=" + list, "-cp", jars), HEAP_MEGABYTES, arguments);
+            builder.environment().put("DBFS_RUN", directory.resolve("run").toString());
+            return builder;
+        };
+        exercise(directory, recorder);
+        Set<String> classes = new LinkedHashSet<>();
+        for (Path list : lists) {
+            // The IDs are only unique within one list. The classes of other loaders refer to them, and are left out.
+            Files.readAllLines(list).stream()
+                    .filter(line -> !line.contains(" source: "))
+                    .forEach(line -> classes.add(line.replaceFirst(" id: \\d+$", "")));
         }
-        // The IDs are only unique within one list. The classes of other loaders refer to them, and are left out.
-        return Stream.concat(
-                        Files.readAllLines(directory.resolve("up.classes")).stream(),
-                        Files.readAllLines(directory.resolve("status.classes")).stream())
-                .filter(line -> !line.contains(" source: "))
-                .map(line -> line.replaceFirst(" id: \\d+$", ""))
-                .distinct()
-                .toList();
+        return List.copyOf(classes);
     }
 
-    /** Starts a command, whose output and list of classes go to files that are named after it. */
-    private static Process startRecording(Path directory, String jars, String... arguments) throws IOException {
-        List<String> flags =
-                List.of("-XX:DumpLoadedClassList=" + directory.resolve(arguments[0] + ".classes"), "-cp", jars);
-        ProcessBuilder builder = DbfsCommand.builder(flags, HEAP_MEGABYTES, List.of(arguments));
-        builder.environment().put("DBFS_RUN", directory.resolve("run").toString());
-        return builder.redirectErrorStream(true)
-                .redirectOutput(directory.resolve(arguments[0] + ".log").toFile())
-                .start();
+    private static void exercise(Path directory, DbfsLauncher launcher) throws IOException {
+        Path certificates = directory.resolve("security");
+        SecurityDirectory unusedSecurity = TestSecurity.create(certificates, Instant.now());
+        LoopbackSystem system =
+                new LoopbackSystem(directory, launcher, TestPorts::nextLoopback, Optional.of(certificates), true);
+        String supernode = system.addSupernodes(1, "").get(0).api();
+        List<LoopbackSystem.Server> unusedNodes = system.addCluster("main", 2, "");
+        try {
+            try (MountProcess mount = system.mainMount("mnt", List.of())) {
+                system.servers().forEach(ServerProcess::start);
+                mount.start(system.servers());
+                Await.until(
+                        "a file is served",
+                        TIMEOUT,
+                        () -> Shell.run(mount.path(), "seq 200000 >file; sync file; tail -n 1 file")
+                                .equals("200000\n"));
+                Path log = directory.resolve("status.log");
+                ProcessBuilder status = launcher.with("DBFS_SECURITY", certificates.toString())
+                        .command(List.of("status", "--supernodes", supernode));
+                awaitSuccess(
+                        status.redirectErrorStream(true)
+                                .redirectOutput(log.toFile())
+                                .start(),
+                        log);
+            }
+            // A process that is killed may leave an incomplete line in its list.
+            system.nodes().forEach(node -> node.process().stop());
+            system.supernodes().forEach(server -> server.process().stop());
+        } finally {
+            system.servers().forEach(ServerProcess::close);
+        }
     }
 
     private static void awaitSuccess(Process process, Path log) throws IOException {
-        if (awaitExit(process, log) != 0) {
-            throw new AssertionError("cannot create the archive of classes:\n" + Files.readString(log));
-        }
-    }
-
-    private static int awaitExit(Process process, Path log) throws IOException {
         try {
-            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new AssertionError(
-                        "a process that creates the archive of classes has not exited:\n" + Files.readString(log));
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+                throw new AssertionError("cannot create the archive of classes:\n" + Files.readString(log));
             }
-            return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
