@@ -108,6 +108,7 @@ final class MountPointsTest {
             while (KilledDaemons.devices().isEmpty() || threadsOf(daemon) > 2) {
                 assertFalse(daemon.waitFor(10, TimeUnit.MILLISECONDS), "the daemon was not stuck");
             }
+            assertTrue(program.isAlive());
 
             assertEquals(directory, MountPoints.prepare(directory, MountOptions.DEFAULTS));
 

@@ -1,27 +1,26 @@
 package io.dbfs.fuse;
 
+import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.fuse.mount.Mounts;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** A process that serves an in-memory filesystem until it is unmounted or killed. Arguments: the mount point, and optionally {@link #STUCK}. */
 final class MountProgram {
-    /** The first read never returns, and a thread waits in the kernel for the lock of its page. Printed when that has happened. */
+    /** The first read never returns, and a thread waits in the kernel and cannot be killed. Printed when that has happened. */
     static final String STUCK = "stuck";
-
-    /** The third argument of the write(2) that invalidates pages. A thread also waits in state D for memory. */
-    private static final String NOTICE_BYTES = "0x28";
 
     private static final String MOUNTED = "mounted";
 
@@ -29,45 +28,40 @@ final class MountProgram {
 
     public static void main(String[] arguments) {
         MemoryFileSystem fileSystem = new MemoryFileSystem(1_000_000_000, false);
+        Path mountPoint = Path.of(arguments[0]);
         try (Mount mount = Mounts.mount(
-                arguments.length > 1 ? stuckInRead(fileSystem) : fileSystem,
-                Path.of(arguments[0]),
+                arguments.length > 1 ? stuckInRead(fileSystem, mountPoint) : fileSystem,
+                mountPoint,
                 MountOptions.DEFAULTS)) {
             System.out.println(MOUNTED);
             mount.awaitUnmounted();
         }
     }
 
-    private static FileSystem stuckInRead(MemoryFileSystem fileSystem) {
+    /**
+     * The thread waits for a request to its own mount. Once the daemon has read a request, no signal ends that wait. A real
+     * daemon would wait for the lock of a page instead, but some kernels end that wait on SIGKILL.
+     */
+    private static FileSystem stuckInRead(MemoryFileSystem fileSystem, Path mountPoint) {
         return new ForwardingFileSystem(fileSystem) {
             @Override
             public int read(InodeId inode, HandleId handle, long offset, ByteBuffer target) {
-                Thread notice = new Thread(() -> fileSystem.kernelCache().invalidateInode(inode, 0, 0), STUCK);
-                notice.start();
-                while (!isStuck()) {
-                    LockSupport.parkNanos(1_000_000);
+                try {
+                    Files.createDirectory(mountPoint.resolve(STUCK));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
+                throw new IllegalStateException("the request was answered");
+            }
+
+            @Override
+            public Entry makeDirectory(Caller caller, InodeId parent, Name name, int mode) {
                 System.out.println(STUCK);
                 while (true) {
                     LockSupport.park();
                 }
             }
         };
-    }
-
-    private static boolean isStuck() {
-        try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
-            for (Path thread : threads.toList()) {
-                if (Files.readString(thread.resolve("stat")).contains("(" + STUCK + ") D")
-                        && Files.readString(thread.resolve("syscall"))
-                                .matches("(?s)\\d+ \\S+ \\S+ " + NOTICE_BYTES + " .*")) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (IOException threadHasExited) {
-            return false;
-        }
     }
 
     /** Starts the process; returns when it has mounted. */

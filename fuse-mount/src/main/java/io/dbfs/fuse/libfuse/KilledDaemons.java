@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds daemons that were killed but cannot exit. A thread that is invalidating the kernel's cache waits
+ * Finds daemons that were killed but cannot exit. A thread that is invalidating the kernel's cache can wait
  * uninterruptibly for a lock, whose holder waits for a reply that will never come. That thread keeps /dev/fuse open, so
  * the kernel does not close the connection, and every access to the mount blocks until the connection is aborted.
  *
