@@ -18,17 +18,23 @@ public record ErasureForecast(ClusterStatus cluster, ErasureShape shape, DiskTop
     static ErasureForecast of(ClusterStatus cluster, ErasureShape shape, List<ListedNode> nodes) {
         DiskTopology topology = topology(nodes);
         if (!topology.fits(shape)) {
-            String possible =
-                    topology.widestShapes().stream().map(ErasureShape::toString).collect(Collectors.joining(", "));
             throw CommandFailure.failed("cluster " + cluster.getName() + " cannot place " + shape
                     + " safely, which needs " + shape.shards() + " disks in service with at most " + shape.parity()
                     + (topology.hasZones() ? " in each zone; " : " on each host; ")
-                    + (possible.isEmpty()
-                            ? "no shape fits, so add hosts or disks"
-                            : "add hosts or disks, or use one of these shapes or one with fewer data shards: "
-                                    + possible));
+                    + remedy(topology));
         }
         return new ErasureForecast(cluster, shape, topology);
+    }
+
+    private static String remedy(DiskTopology topology) {
+        if (topology.disks().stream().distinct().count() == 1) {
+            return "no shape fits on a single host, so add hosts";
+        }
+        String possible =
+                topology.widestShapes().stream().map(ErasureShape::toString).collect(Collectors.joining(", "));
+        return possible.isEmpty()
+                ? "no shape fits, so add hosts or disks"
+                : "add hosts or disks, or use one of these shapes or one with fewer data shards: " + possible;
     }
 
     private static DiskTopology topology(List<ListedNode> nodes) {
