@@ -77,11 +77,14 @@ final class FilesBrowserIT extends BrowserFixture {
 
     @Test
     void encodedDataIsShownWithTheFailuresThatItSurvives() {
-        Shell.run(system.mount(), "mkdir cold; head -c 8M /dev/urandom >cold/archive; sync cold/archive");
+        // A background commit can end a chunk after any write. Writes of this size keep every chunk free of padding.
+        Shell.run(
+                system.mount(),
+                "mkdir cold; dd if=/dev/urandom of=cold/archive bs=1M count=8 iflag=fullblock conv=fsync status=none");
         DbfsCommand.Result set = system.dbfs("policy set /cold --erasure 2+1 --after 1s --recursive".split(" "));
         assertEquals(0, set.status(), set::err);
         show("nodes");
-        browser.awaitText("2+1\t1\t8.0 MiB\t12.0 MiB\t1\t1");
+        browser.await("/2\\+1\\t[1-8]\\t8\\.0 MiB\\t12\\.0 MiB\\t1\\t1/.test(document.body.innerText)");
         browser.photograph(PICTURES.resolve("encoded.png"));
         show("files/cold");
         browser.press("Details of archive");
