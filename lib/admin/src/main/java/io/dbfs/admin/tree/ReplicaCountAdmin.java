@@ -15,8 +15,10 @@ import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.NodeState;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.PairStatus;
 import io.dbfs.proto.ReadDirectoryReply;
@@ -95,17 +97,32 @@ public record ReplicaCountAdmin(SystemAccess access) {
     /** Fails if a cluster has too few hosts for this number, and does not keep as many replicas already. */
     public void requireHosts(int replicas) {
         for (ClusterStatus cluster : access.allClusters()) {
-            long hosts = cluster.getNodesList().stream()
+            if (isInUse(cluster) && replicas > cluster.getReplicas()) {
+                long hosts = hostsInService(cluster).distinct().count();
+                if (replicas > hosts) {
+                    throw CommandFailure.failed(
+                            ReplicaLimits.tooFewHosts("cluster " + cluster.getName(), replicas, hosts));
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the host of each disk that accepts chunks. The status shows a join, a drain or its cancellation only after the cluster's
+     * next report, so it is used only if the cluster has no leader.
+     */
+    private Stream<String> hostsInService(ClusterStatus cluster) {
+        if (cluster.getLeader().isEmpty()) {
+            return cluster.getNodesList().stream()
                     .filter(node -> node.getHealth() != Health.DEAD
                             && !node.getDrains()
                             && !node.getDisk().getMetadataOnly())
-                    .map(NodeStatus::getHost)
-                    .distinct()
-                    .count();
-            if (isInUse(cluster) && replicas > hosts && replicas > cluster.getReplicas()) {
-                throw CommandFailure.failed(ReplicaLimits.tooFewHosts("cluster " + cluster.getName(), replicas, hosts));
-            }
+                    .map(NodeStatus::getHost);
         }
+        return access.nodes(cluster).stream()
+                .filter(node -> node.getRecord().getState() == NodeState.ACTIVE
+                        && !node.getRecord().getDisk().getMetadataOnly())
+                .map(ListedNode::getHost);
     }
 
     /** A cluster that does not serve and has no leader gets the classes with the files that it copies when it returns. */
