@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -131,6 +132,8 @@ final class ClusterCommand extends BaseCommand {
         }
         if (erasure.isPresent()) {
             counts.setErasure(cluster, erasure.get());
+            awaitReport(
+                    counts, name, reported -> reported.getFigures().getErasure().equals(erasure.get()));
             forecast.ifPresent(known -> out().println(known.survival() + "\n"
                     + known.savings(copies, Math.max(0, cluster.getTotalBytes() - cluster.getFreeBytes()))));
             out().println("by default, the data of cluster " + name + " is "
@@ -147,14 +150,17 @@ final class ClusterCommand extends BaseCommand {
                     ReplicasText.lowering("cluster " + name + " from " + cluster.getReplicas(), replicas), err());
         }
         counts.set(cluster, replicas);
-        // The status follows with the next report of the cluster. A command that runs next must compare with the new
-        // number.
-        if (!Polling.await(() -> counts.cluster(name).getReplicas() == replicas, REPORT_TIMEOUT)) {
-            err().println("the cluster has accepted the change, but has not reported it to the supernode yet");
-        }
+        awaitReport(counts, name, reported -> reported.getReplicas() == replicas);
         out().println("cluster " + name + " keeps " + ReplicasText.count(replicas));
         if (replicas != cluster.getReplicas()) {
             out().println(ReplicasText.FOLLOW);
+        }
+    }
+
+    /** The status follows with the cluster's next report, and the next command must compare with the new setting. */
+    private void awaitReport(ReplicaCountAdmin counts, String name, Predicate<ClusterStatus> hasChange) {
+        if (!Polling.await(() -> hasChange.test(counts.cluster(name)), REPORT_TIMEOUT)) {
+            err().println("the cluster has accepted the change, but has not reported it to the supernode yet");
         }
     }
 

@@ -133,14 +133,17 @@ final class ErasureCodingIT {
     void theReportsExplainAClustersDefaultThatDoesNotApplyYet() {
         first.dbfs("cluster set main --erasure 4+2 --after 7d");
         try {
-            first.await(
-                    "policy show /cold",
-                    policy -> policy.contains("default of cluster main, files are erasure-coded as 4+2 after 7d"));
+            // The next command already compares with the new default.
+            DbfsCommand.Result weaker =
+                    first.network().tryDbfsResident("cluster set main --erasure 2+1 --after 7d".split(" "));
+            assertTrue(weaker.err().contains("data survives 2 disk failures"), weaker.toString());
+            String policy = first.dbfs("policy show /cold");
+            assertTrue(policy.contains("default of cluster main, files are erasure-coded as 4+2 after 7d"), policy);
             first.await("why /cold/file", why -> why.contains("too new or too short for the shape"));
         } finally {
             first.dbfs("cluster set main --erasure default --yes");
         }
-        first.await("policy show /cold", policy -> !policy.contains("erasure"));
+        assertFalse(first.dbfs("policy show /cold").contains("erasure"));
     }
 
     @Test
