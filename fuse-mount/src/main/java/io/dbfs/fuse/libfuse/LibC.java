@@ -1,8 +1,8 @@
 package io.dbfs.fuse.libfuse;
 
+import io.dbfs.natives.NativeLibraries;
 import java.util.Arrays;
 import jnr.ffi.LastError;
-import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** C library functions. Addresses and sizes are plain longs, which avoids allocations. */
 public final class LibC {
     private static final Functions FUNCTIONS =
-            LibraryLoader.create(Functions.class).failImmediately().load("c");
+            NativeLibraries.loader(Functions.class).load("c");
     private static final Runtime RUNTIME = Runtime.getRuntime(FUNCTIONS);
 
     private static final int MFD_CLOEXEC = 1;

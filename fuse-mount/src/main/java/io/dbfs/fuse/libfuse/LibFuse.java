@@ -1,8 +1,8 @@
 package io.dbfs.fuse.libfuse;
 
 import io.dbfs.fuse.MountException;
+import io.dbfs.natives.NativeLibraries;
 import java.util.Locale;
-import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.annotations.IgnoreError;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +72,8 @@ public interface LibFuse {
 
         private static LibFuse load() {
             try {
-                return LibraryLoader.create(LibFuse.class)
+                return NativeLibraries.loader(LibFuse.class)
                         .mapper((name, context) -> "fuse_" + snakeCase(name))
-                        .failImmediately()
                         .load("libfuse.so.2");
             } catch (UnsatisfiedLinkError e) {
                 throw new MountException(

@@ -1,8 +1,8 @@
 package io.dbfs.fuse.libfuse;
 
 import io.dbfs.fuse.MountException;
+import io.dbfs.natives.NativeLibraries;
 import java.util.List;
-import jnr.ffi.LibraryLoader;
 import jnr.ffi.annotations.IgnoreError;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,7 @@ public final class LibFuse3 {
         MountException missing = new MountException("libfuse 3 cannot be loaded (install the package fuse3)");
         for (int i = 0; functions == null && i < FILES.size(); i++) {
             try {
-                functions =
-                        LibraryLoader.create(Functions.class).failImmediately().load(FILES.get(i));
+                functions = NativeLibraries.loader(Functions.class).load(FILES.get(i));
             } catch (UnsatisfiedLinkError e) {
                 missing.addSuppressed(e);
             }

@@ -5,7 +5,6 @@ import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
-import jnr.ffi.LibraryLoader;
 import jnr.ffi.annotations.In;
 import jnr.ffi.annotations.Out;
 import jnr.ffi.types.u_int8_t;
@@ -45,7 +44,7 @@ public final class GaloisMatrix {
     private static Functions library() {
         Functions functions = loaded;
         if (functions == null) {
-            functions = LibraryLoader.create(Functions.class).failImmediately().load("libisal.so.2");
+            functions = NativeLibraries.loader(Functions.class).load("libisal.so.2");
             loaded = functions;
         }
         return functions;

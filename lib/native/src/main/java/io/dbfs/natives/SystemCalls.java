@@ -2,7 +2,6 @@ package io.dbfs.natives;
 
 import java.nio.ByteBuffer;
 import jnr.ffi.LastError;
-import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
 import jnr.ffi.annotations.In;
@@ -11,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** C library functions. On hot paths addresses are plain longs, which avoids allocations. */
 final class SystemCalls {
-    static final Functions C =
-            LibraryLoader.create(Functions.class).failImmediately().load("c");
+    static final Functions C = NativeLibraries.loader(Functions.class).load("c");
     static final Runtime RUNTIME = Runtime.getRuntime(C);
 
     private SystemCalls() {}

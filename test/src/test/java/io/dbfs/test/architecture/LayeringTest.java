@@ -111,6 +111,13 @@ final class LayeringTest {
             .resideInAnyPackage("jnr..", "ru.serce.jnrfuse..", "com.kenai.jffi..");
 
     @ArchTest
+    static final ArchRule onlyOneClassCreatesLibraryLoaders = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName("io.dbfs.natives.NativeLibraries")
+            .should()
+            .callMethod("jnr.ffi.LibraryLoader", "create", Class.class.getName());
+
+    @ArchTest
     static final ArchRule onlyTheCommandKnowsPicocli = noClasses()
             .that()
             .resideOutsideOfPackage("io.dbfs.cli..")
