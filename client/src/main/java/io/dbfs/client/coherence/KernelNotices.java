@@ -232,7 +232,7 @@ public final class KernelNotices {
         KernelCache cache = kernel;
         if (cache != null) {
             boolean unused = gate.trySend(inode, /* overdue= */ true, () -> dropPages(cache, inode, Span.ALL));
-            gate.awaitSent(inode);
+            gate.awaitEarlierNotices(inode);
         }
     }
 

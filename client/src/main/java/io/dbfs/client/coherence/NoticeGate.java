@@ -114,14 +114,6 @@ public final class NoticeGate {
         }
     }
 
-    /** If the kernel has to learn a smaller size, waits for the notices that began before the {@link #hold}. */
-    public void awaitEarlierNotices(InodeId inode) {
-        Pause pause = pauses.get(inode);
-        if (pause != null && pause.shrinks) {
-            awaitSent(inode);
-        }
-    }
-
     /**
      * Called before the size of a file that another mount is writing is reported. If it has grown, this waits for the notices in
      * progress, and pauses others until the kernel has accepted the size.
@@ -133,7 +125,7 @@ public final class NoticeGate {
         };
         if (grows) {
             long unused = extend(inode, report);
-            awaitSent(inode);
+            awaitEarlierNotices(inode);
         } else {
             update(inode, report);
         }
@@ -173,7 +165,7 @@ public final class NoticeGate {
     }
 
     /** Waits for the notices that have passed the gate. */
-    void awaitSent(InodeId inode) {
+    public void awaitEarlierNotices(InodeId inode) {
         for (long waited = 0; sending.containsKey(inode) && waited < SENDING_MAX.toNanos(); waited += POLL_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);
         }

@@ -96,7 +96,9 @@ public final class ShortReads {
                 return true;
             }
         }
-        return false;
+        // If the kernel has no smaller size to learn, a refusal would only replace its read-ahead with reads of
+        // single pages, which cannot be refused.
+        return shownEnd <= end && !isBeyond(read, end);
     }
 
     /** Records a refused read. */

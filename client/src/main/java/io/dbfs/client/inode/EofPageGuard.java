@@ -95,6 +95,8 @@ public final class EofPageGuard {
         kernel.gate().awaitAnswered(inode);
         boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel.gate());
         if (!admitted) {
+            // This is necessary even if the file has not shrunk, because it can shrink before the kernel repeats the
+            // read, and the repeated read cannot be refused.
             kernel.gate().awaitEarlierNotices(inode);
             throw new FsException(Errno.EAGAIN, "the kernel may assume that " + inode + " is longer than " + end);
         }

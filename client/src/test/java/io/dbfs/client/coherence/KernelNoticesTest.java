@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.RecordingKernel;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.ReplyReceipt;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -85,6 +86,20 @@ final class KernelNoticesTest {
         assertPagesWaitFor(processed);
     }
 
+    /** The file can be truncated before the kernel repeats the read, and the repeated read cannot be refused. */
+    @Test
+    void aRefusalWaitsForEarlierNoticesEvenIfTheFileHasNotShrunk() {
+        assertTrue(gate.trySend(
+                FILE,
+                /* overdue= */ false,
+                () -> {
+                    assertNotEquals(0, gate.hold(FILE, false));
+                    long waitsBefore = waitsOfThisThread();
+                    gate.awaitEarlierNotices(FILE);
+                    assertTrue(waitsOfThisThread() > waitsBefore, "the refusal has overtaken the notice");
+                }));
+    }
+
     @Test
     void aLargerSizeIsProtectedUntilOneThreadHasProcessedItTwice() {
         request(1).set(true);
@@ -154,6 +169,12 @@ final class KernelNoticesTest {
         notices.dropNow(FILE);
         notices.pagesUsed(FILE);
         assertEquals(PAGES, sentWithin(STARVED));
+    }
+
+    private static long waitsOfThisThread() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().getId())
+                .getWaitedCount();
     }
 
     private void assertPagesWaitFor(AtomicBoolean processed) {

@@ -92,6 +92,18 @@ final class ShortReadsTest {
     }
 
     @Test
+    void aReadIsNotRefusedIfTheKernelCannotAssumeALargerSize() {
+        long size = WHOLE.to() - 100;
+        assertFalse(admits(WHOLE, size, 1, true, false), "the kernel's size is not known yet");
+        assertTrue(admits(new Read(WHOLE.to() - PAGE, WHOLE.to()), size, 1, true, true));
+
+        assertTrue(admits(WHOLE, size, 2, true, false), "overwritten");
+        reads.shown(size + 50);
+        assertTrue(admits(WHOLE, size + 50, 3, true, false), "extended");
+        assertFalse(admits(WHOLE, size, 4, true, false), "truncated within the last page");
+    }
+
+    @Test
     void refusalsAreBounded() {
         for (int i = 0; i <= ShortReads.REFUSED_MAX; i++) {
             assertFalse(admits(new Read((long) i * PAGE, (i + 1L) * PAGE), 0, 1, false, true));
