@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -152,6 +154,27 @@ final class EmptiedDirectoriesTest extends BucketFixture {
             deletion.join();
             assertEquals(List.of(directory), keys(directory));
         }
+    }
+
+    @Test
+    void concurrentDeletionsOfItsLastKeysRemoveADirectory() {
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try {
+            for (int round = 0; round < 300; round++) {
+                String directory = round + "/";
+                List<String> keys = IntStream.range(0, 6)
+                        .mapToObj(number -> directory + number)
+                        .toList();
+                keys.forEach(key -> put(key, ""));
+                CompletableFuture.allOf(keys.stream()
+                                .map(key -> CompletableFuture.runAsync(() -> delete(key), clients))
+                                .toArray(CompletableFuture<?>[]::new))
+                        .join();
+            }
+        } finally {
+            clients.shutdownNow();
+        }
+        assertEquals(List.of(), tree());
     }
 
     @Test

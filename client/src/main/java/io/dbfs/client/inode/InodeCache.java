@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches attributes of inodes: identity from the supernode, contents from the home cluster, both valid as defined by {@link
  * CacheValidity}. A reply older than the cached value (by ctime or version) is ignored, so that a slow reply cannot undo a newer
- * one. Bounded; thread-safe.
+ * one. If two replies differ but their order is unknown, the inode is invalidated, because a mount receives no invalidations for its
+ * own changes. Bounded; thread-safe.
  */
 public final class InodeCache implements ContentsCache {
     private static final long INODES_MAX = 65_536;
@@ -161,12 +162,16 @@ public final class InodeCache implements ContentsCache {
 
     private Identity update(Identity received, long stamp, boolean indexed) {
         long now = validity.nowNanos();
-        CachedInode cached = inodes.merge(
-                received.inode(),
-                new CachedInode(received, stamp, now, indexed, null),
-                (old, fresh) -> isOlder(received, stamp, old) || (indexed && isAsGood(old, received))
-                        ? old
-                        : new CachedInode(received, stamp, now, indexed, old.contents()));
+        CachedInode cached =
+                inodes.merge(received.inode(), new CachedInode(received, stamp, now, indexed, null), (old, fresh) -> {
+                    // Successive commands can have the same time, because the time of the log does not go back.
+                    if (!indexed && received.compareAge(old.identity()) == 0 && received.differsFrom(old.identity())) {
+                        validity.names().changed(InvalidationTable.inodeKey(received.inode()));
+                    }
+                    return isOlder(received, stamp, old) || (indexed && isAsGood(old, received))
+                            ? old
+                            : new CachedInode(received, stamp, now, indexed, old.contents());
+                });
         return cached.identity();
     }
 
@@ -199,8 +204,23 @@ public final class InodeCache implements ContentsCache {
     private void update(Contents received) {
         inodes.update(received.attributes().inode(), cached -> {
             Contents old = cached.contents();
+            if (old != null && cached.identity().hasContents() && areUnordered(received, old)) {
+                validity.contents(cached.identity().home())
+                        .changed(InvalidationTable.inodeKey(cached.identity().inode()));
+            }
             return old != null && isOlder(received, old) ? cached : cached.with(received);
         });
+    }
+
+    /** Times and flags change without a new version. The ctime alone does not order them, because a clock can be corrected. */
+    private static boolean areUnordered(Contents received, Contents old) {
+        ContentsAttributes before = old.attributes();
+        ContentsAttributes now = received.attributes();
+        boolean differs = before.mtimeNanos() != now.mtimeNanos()
+                || before.ctimeNanos() != now.ctimeNanos()
+                || !before.flags().equals(now.flags());
+        boolean isLater = now.ctimeNanos() > before.ctimeNanos() && received.stamp() >= old.stamp();
+        return before.version() == now.version() && differs && !isLater;
     }
 
     private static boolean isOlder(Contents received, Contents old) {

@@ -4,6 +4,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +75,21 @@ public record Identity(
         return ctimeSteps != other.ctimeSteps
                 ? Integer.compareUnsigned(ctimeSteps, other.ctimeSteps)
                 : Long.compare(ctimeNanos, other.ctimeNanos);
+    }
+
+    /** Whether another version of the inode differs in an attribute whose change updates the ctime. */
+    public boolean differsFrom(Identity other) {
+        return mode != other.mode
+                || uid != other.uid
+                || gid != other.gid
+                || linkCount != other.linkCount
+                || sizeBytes != other.sizeBytes
+                || mtimeNanos != other.mtimeNanos
+                || hasXattrs != other.hasXattrs
+                || hasCapability != other.hasCapability
+                || !flags.equals(other.flags)
+                || !Objects.equals(parent, other.parent)
+                || !policy.equals(other.policy);
     }
 
     public boolean isRegular() {
