@@ -41,6 +41,7 @@ public final class Channels implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private static final ClientInterceptor OPERATION = new OperationHeader();
+    private static final ClientInterceptor DETACHED = new DetachedCalls();
 
     private final ConcurrentMap<String, ReconnectingChannel> control = new ConcurrentHashMap<>();
     private final WirePool wire;
@@ -59,7 +60,6 @@ public final class Channels implements AutoCloseable {
         this.security = security.identified();
         system = new SystemHeader(this.security.system());
         wire = new WirePool(new DescribedPorts(this::connected), System::nanoTime, this.security);
-        this.interceptors.add(new DetachedCalls());
         this.interceptors.add(new CallTimer(calls));
         this.interceptors.addAll(List.of(interceptors));
     }
@@ -102,7 +102,9 @@ public final class Channels implements AutoCloseable {
     }
 
     private Channel connected(String address) {
-        return control.computeIfAbsent(address, target -> new ReconnectingChannel(connect(target), System::nanoTime));
+        Channel channel =
+                control.computeIfAbsent(address, target -> new ReconnectingChannel(connect(target), System::nanoTime));
+        return ClientInterceptors.intercept(channel, DETACHED);
     }
 
     private Channel intercepted(Channel channel) {

@@ -9,7 +9,10 @@ import io.dbfs.proto.SlowRequest;
 import io.dbfs.proto.SyncChunksReply;
 import io.dbfs.proto.SyncChunksRequest;
 import io.dbfs.proto.WireGrpc;
+import io.dbfs.rpc.leader.RemoteCall;
 import io.dbfs.rpc.request.ServedRequest;
+import io.grpc.Channel;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,6 +105,26 @@ class RpcServerTest {
         } finally {
             for (SocketChannel client : clients) {
                 client.close();
+            }
+        }
+    }
+
+    /** The first call of the wire protocol also asks the server for its port. */
+    @Test
+    @Timeout(60)
+    void callsDoNotInheritTheCancellationOfTheCallThatTheirThreadServes() throws Exception {
+        RpcServer server = RpcServer.start("127.0.0.1:0", List.of(new Service().bindService()), Runnable::run);
+        String address = "127.0.0.1:" + server.port();
+        Context.CancellableContext served = Context.current().withCancellation();
+        served.cancel(null);
+        try (server;
+                Channels channels = new Channels()) {
+            RemoteCall<SyncChunksReply> sync =
+                    RemoteCall.of(ChunkControlGrpc.getSyncChunksMethod(), SyncChunksRequest.getDefaultInstance());
+            for (Channel channel : List.of(channels.control(address), channels.calls(address))) {
+                assertEquals(
+                        SyncChunksReply.getDefaultInstance(),
+                        served.call(() -> sync.send(channel, TimeUnit.MINUTES.toNanos(1))));
             }
         }
     }
