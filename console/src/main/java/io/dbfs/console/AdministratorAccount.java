@@ -3,7 +3,6 @@ package io.dbfs.console;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.services.client.ClientAccess;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -13,10 +12,6 @@ import org.slf4j.LoggerFactory;
 /** An administrator at the console, who accesses files as root. Thread-safe. */
 final class AdministratorAccount implements ConsoleAccount {
     private static final Logger LOG = LoggerFactory.getLogger(AdministratorAccount.class);
-    /** Twice this timeout still fits within the time limit for an HTTP reply. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** The supernode tries to take a snapshot for six seconds before it reports the reason for a failure. */
-    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(8);
     /** Gateways identify the caller by the certificate. */
     private static final String ROOT = "0:0";
 
@@ -50,13 +45,19 @@ final class AdministratorAccount implements ConsoleAccount {
         this.name = name;
         this.kind = kind;
         this.isRevoked = isRevoked;
-        admin = new AdminClient(supernodes, TIMEOUT, security);
-        snapshotClients = () -> new AdminClient(supernodes, SNAPSHOT_TIMEOUT, security);
+        ConsoleTimeouts timeouts = shared.timeouts();
+        admin = new AdminClient(supernodes, timeouts.administration(), security);
+        snapshotClients = () -> new AdminClient(supernodes, timeouts.snapshot(), security);
         pages = new SystemPages(admin, shared);
         actions = new SystemActions(admin);
         quotas = new QuotaActions(admin.quotas(), shared.owners());
         files = new FilesAccount(
-                name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners(), shared.snapshots());
+                name,
+                ClientAccess.of(ROOT, security),
+                admin::gateways,
+                shared.owners(),
+                shared.snapshots(),
+                timeouts.files());
     }
 
     @Override

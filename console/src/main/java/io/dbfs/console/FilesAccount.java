@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A user of the file services at the console: gateways check each call. Thread-safe. */
 final class FilesAccount implements ConsoleAccount {
-    /** Fits within the time limit for an HTTP reply. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
-
     /** A restore that ends within this time reports its result in the reply to the action. */
     private static final Duration RESTORE_WAIT = Duration.ofSeconds(2);
 
@@ -30,6 +27,7 @@ final class FilesAccount implements ConsoleAccount {
     private final String name;
     private final ClientAccess access;
     private final Supplier<List<String>> gateways;
+    private final Duration timeout;
     private final FileQueries pages;
     private final Restores restores = new Restores(RESTORE_WAIT);
     private @Nullable FilesClient client;
@@ -37,17 +35,20 @@ final class FilesAccount implements ConsoleAccount {
     /**
      * @param gateways finds "host:port" of the current gateways
      * @param snapshots lists all snapshots of the system
+     * @param timeout how long to wait for a gateway
      */
     FilesAccount(
             String name,
             ClientAccess access,
             Supplier<List<String>> gateways,
             Supplier<OwnerNames> owners,
-            Supplier<List<Snapshot>> snapshots) {
+            Supplier<List<Snapshot>> snapshots,
+            Duration timeout) {
         pages = new FileQueries(InstantSource.system(), owners, new SnapshotQueries(snapshots));
         this.name = name;
         this.access = access;
         this.gateways = gateways;
+        this.timeout = timeout;
     }
 
     /** Connects with the first call: there may be no gateway yet. */
@@ -57,7 +58,7 @@ final class FilesAccount implements ConsoleAccount {
             if (found.isEmpty()) {
                 throw new ConsoleRefusal(Refused.UNAVAILABLE, "files cannot be accessed because no gateway is running");
             }
-            client = new FilesClient(found, access, TIMEOUT);
+            client = new FilesClient(found, access, timeout);
         }
         return client;
     }

@@ -5,6 +5,10 @@ import io.dbfs.support.audit.AuditTail;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The data that all sessions of a console share. */
+/** The data and settings that all sessions of a console share. */
 record SharedSources(
-        AuditTail audit, StatusCache statuses, Supplier<OwnerNames> owners, Supplier<List<Snapshot>> snapshots) {}
+        AuditTail audit,
+        StatusCache statuses,
+        Supplier<OwnerNames> owners,
+        Supplier<List<Snapshot>> snapshots,
+        ConsoleTimeouts timeouts) {}

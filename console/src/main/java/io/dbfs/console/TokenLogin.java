@@ -26,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,9 +40,6 @@ import java.util.function.BooleanSupplier;
  */
 public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final String USER_TOKEN = "DBFSU";
-    /** Fits within the time limit for an HTTP reply. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(6);
-
     private static final int NAME_BYTES = 4;
     private static final int INTERRUPTED_MAX = 100;
     private static final long OWNER_NAMES_SECONDS = 10;
@@ -73,10 +69,15 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
      * @param own the certificate of this supernode process
      * @param auditDirectory contains the audit logs of this process
      */
-    public TokenLogin(List<String> supernodes, TransportSecurity own, Path auditDirectory, ConsoleLinks links) {
+    public TokenLogin(
+            List<String> supernodes,
+            TransportSecurity own,
+            Path auditDirectory,
+            ConsoleLinks links,
+            ConsoleTimeouts timeouts) {
         this.links = links;
         this.supernodes = List.copyOf(supernodes);
-        this.own = new AdminClient(supernodes, TIMEOUT, own);
+        this.own = new AdminClient(supernodes, timeouts.login(), own);
         security = own;
         Path actionLog = auditDirectory.resolve(AuditTail.CONSOLE_FILE);
         actions = new AuditLog(Optional.of(actionLog), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
@@ -84,7 +85,8 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
                 new AuditTail(auditDirectory),
                 new StatusCache(System::nanoTime),
                 Suppliers.memoizeWithExpiration(this::readOwnerNames, OWNER_NAMES_SECONDS, TimeUnit.SECONDS),
-                this.own.snapshots()::snapshots);
+                this.own.snapshots()::snapshots,
+                timeouts);
     }
 
     private OwnerNames readOwnerNames() {
@@ -145,7 +147,13 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         // Only gateways know the user's name. `dbfs user list` shows whose token has this id.
         String name =
                 "token-" + UserViews.id(BearerToken.hash(BearerToken.parse(text).text()));
-        FilesAccount account = new FilesAccount(name, access, own::gateways, shared.owners(), shared.snapshots());
+        FilesAccount account = new FilesAccount(
+                name,
+                access,
+                own::gateways,
+                shared.owners(),
+                shared.snapshots(),
+                shared.timeouts().files());
         try {
             account.check();
             return new AuditedAccount(account, new PeerIdentity("console", Role.CLIENT, name), actions);
@@ -186,7 +194,8 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         Applicant applicant = Objects.requireNonNullElseGet(
                 interrupted.asMap().remove(token.secret()), () -> new Applicant(newName(), Certificates.newKeys()));
         try {
-            return TokenExchange.certifyConsoleSession(token, applicant.name(), applicant.keys(), TIMEOUT);
+            return TokenExchange.certifyConsoleSession(
+                    token, applicant.name(), applicant.keys(), shared.timeouts().login());
         } catch (CommandFailure failure) {
             if (failure.exitCode() == ExitCode.UNAVAILABLE) {
                 interrupted.put(token.secret(), applicant);

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
 /** Files at the console, with a system and a gateway in memory. */
 @Timeout(300)
 final class FilesAccountTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
     private static SupernodeServer supernode;
     private static MemoryCluster cluster;
     private static Gateway gateway;
@@ -48,8 +50,9 @@ final class FilesAccountTest {
                 ClientAccess.of("0:0", TransportSecurity.off()),
                 () -> List.of("127.0.0.1:" + gateway.port()),
                 () -> new OwnerNames(Map.of(0L, "root"), Map.of(0L, "wheel")),
-                List::of);
-        assertTrue(Polling.await(FilesAccountTest::isServed, Duration.ofSeconds(60)));
+                List::of,
+                TIMEOUT);
+        assertTrue(Polling.await(FilesAccountTest::isServed, TIMEOUT));
     }
 
     private static boolean isServed() {
@@ -190,7 +193,7 @@ final class FilesAccountTest {
                                 .getAsJsonArray("found")
                                 .size()
                         == 1,
-                Duration.ofSeconds(60)));
+                TIMEOUT));
     }
 
     @Test

@@ -58,7 +58,8 @@ final class SnapshotFilesTest {
                 ClientAccess.of(user, TransportSecurity.off()),
                 () -> List.of("127.0.0.1:" + gateway.port()),
                 () -> new OwnerNames(Map.of(), Map.of()),
-                admin.snapshots()::snapshots);
+                admin.snapshots()::snapshots,
+                TIMEOUT);
     }
 
     private static boolean isServed() {

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 final class TokenLoginTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final ConsoleTimeouts TIMEOUTS = new ConsoleTimeouts(PATIENCE, PATIENCE, PATIENCE, PATIENCE);
 
     @TempDir
     private Path directory;
@@ -63,7 +64,11 @@ final class TokenLoginTest {
         supernode = MemorySupernode.start("127.0.0.1:0", certified(Role.SUPERNODE, "one"), Optional.of(directory));
         root = new AdminClient(List.of(supernode.address()), PATIENCE, certified(Role.ADMIN, "root"));
         login = new TokenLogin(
-                List.of(supernode.address()), certified(Role.SUPERNODE, "one"), directory, supernode.consoleLinks());
+                List.of(supernode.address()),
+                certified(Role.SUPERNODE, "one"),
+                directory,
+                supernode.consoleLinks(),
+                TIMEOUTS);
         assertTrue(Polling.await(this::hasAuthority, PATIENCE), "the supernode has taken its authority");
     }
 
@@ -302,7 +307,8 @@ final class TokenLoginTest {
                         List.of(supernode.address()),
                         TransportSecurity.on(current::get),
                         directory,
-                        supernode.consoleLinks());
+                        supernode.consoleLinks(),
+                        TIMEOUTS);
                 ConsoleAccount account =
                         watching.open(other.consoles().createLink(false).link())) {
             String unused = other.consoles().createLink(false).link();

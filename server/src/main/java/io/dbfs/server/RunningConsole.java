@@ -4,6 +4,7 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsoleServer;
+import io.dbfs.console.ConsoleTimeouts;
 import io.dbfs.console.TokenLogin;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.supernode.SupernodeServer;
@@ -43,7 +44,11 @@ final class RunningConsole implements AutoCloseable {
             throws IOException {
         // This process knows which one is the leader.
         TokenLogin login = new TokenLogin(
-                List.of(supernode.address()), own, directory.of(Role.SUPERNODE), supernode.consoleLinks());
+                List.of(supernode.address()),
+                own,
+                directory.of(Role.SUPERNODE),
+                supernode.consoleLinks(),
+                ConsoleTimeouts.DEFAULT);
         try {
             ConsoleServer server = ConsoleServer.start(
                     SupernodeSettings.CONSOLE.key(),
