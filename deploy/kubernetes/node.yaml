@@ -104,14 +104,20 @@ spec:
               containerPort: 7501
             - name: s3
               containerPort: 7900
+          env:
+            - name: DBFS_STARTING_FILE
+              value: /tmp/starting
           startupProbe:
             tcpSocket:
               port: api
             periodSeconds: 2
             failureThreshold: 150
           readinessProbe:
-            tcpSocket:
-              port: api
+            exec:
+              # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
+              command: [sh, -c, "! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+            periodSeconds: 3
+            timeoutSeconds: 5
           livenessProbe:
             tcpSocket:
               port: api

@@ -92,6 +92,57 @@ check_endpoints() {
   say "metrics, S3 and the console respond"
 }
 
+# cut_new_servers: until join_new_servers, other hosts reach the Raft ports only of the pods that are running now.
+cut_new_servers() {
+  local host pod port
+  for host in "${hosts[@]}"; do
+    for pod in $(kubectl -n dbfs get pods -l 'app.kubernetes.io/name in (dbfs-supernode, dbfs-node)' -o jsonpath='{..podIP}'); do
+      ip -n "$host" rule add priority 100 to "$pod" lookup main
+    done
+    for port in 7401 7501; do ip -n "$host" rule add priority 200 ipproto tcp dport $port prohibit; done
+  done
+}
+
+join_new_servers() {
+  local host port
+  for host in "${hosts[@]}"; do
+    for port in 7401 7501; do ip -n "$host" rule delete priority 200 ipproto tcp dport $port prohibit; done
+  done
+}
+
+# failed_probes POD: how many readiness probes of the present pod with this name have failed.
+failed_probes() {
+  kubectl -n dbfs get events -o json \
+    --field-selector "involvedObject.uid=$(kubectl -n dbfs get pod "$1" -o jsonpath='{.metadata.uid}')" |
+    jq '[.items[] | select(.message | startswith("Readiness probe failed")) | .count] | add // 0'
+}
+
+# runs_next SERVER NUMBER: whether this pod has been replaced, or is being replaced.
+runs_next() {
+  kubectl -n dbfs get pod "dbfs-$1-$2" -o jsonpath='{.metadata.deletionTimestamp} {.spec.containers[0].image}' | grep -qE '^[0-9]|:next$'
+}
+
+serves_next() { runs_next "$1" 2 && prints ': serving$' kubectl -n dbfs logs "dbfs-$1-2" -c "$1"; }
+
+# has_been_probed SERVER COUNT
+has_been_probed() { runs_next "$1" 1 || (($(failed_probes "dbfs-$1-2") >= $2)); }
+
+# upgrade_with_quorum: the rollout must wait for each new pod until the other servers have reached it.
+upgrade_with_quorum() {
+  local upgrade server
+  cut_new_servers
+  follow 'helm upgrade' control &
+  upgrade=$!
+  for server in supernode node; do
+    await 300 "the first new $server pod serves" serves_next $server
+    await 120 "its readiness is probed" has_been_probed $server $(($(failed_probes "dbfs-$server-2") + 2))
+    ! runs_next $server 1 || die "kubernetes-test: a second $server pod was stopped before the first had rejoined its group"
+  done
+  say "the rollout waits for pods that have not rejoined their groups"
+  join_new_servers
+  wait "$upgrade"
+}
+
 upgrade_chart() {
   local token
   tag_image next
@@ -105,7 +156,7 @@ YAML
   kubectl -n dbfs annotate --overwrite secret dbfs-mount-token "dbfs.io/written=$((EPOCHSECONDS - 31 * 86400))" >/dev/null
   start_writer host-3
   await_writer host-3 "its start"
-  follow 'helm upgrade' control
+  upgrade_with_quorum
   await_pods and users
   await_writer host-3 "helm upgrade"
   sed -i '/name: hdd1/{p; s/hdd1/hdd2/}' "$directory/values.yaml"

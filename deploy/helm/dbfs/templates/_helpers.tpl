@@ -31,15 +31,26 @@ securityContext:
     drop: [ALL]
 {{- end }}
 
+{{/* A server is ready when it has caught up with its group, so that a rollout or a drain keeps a quorum. */}}
 {{- define "dbfs.probes" -}}
+env:
+  - name: DBFS_STARTING_FILE
+    value: /tmp/starting
 startupProbe:
   tcpSocket:
     port: api
   periodSeconds: 2
   failureThreshold: 150
 readinessProbe:
-  tcpSocket:
-    port: api
+  exec:
+    {{- if eq .Values.podManagementPolicy "OrderedReady" }}
+    # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
+    command: [sh, -c, "! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+    {{- else }}
+    command: [test, "!", -e, /tmp/starting]
+    {{- end }}
+  periodSeconds: 3
+  timeoutSeconds: 5
 livenessProbe:
   tcpSocket:
     port: api

@@ -13,6 +13,7 @@ import io.dbfs.common.ExitCode;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.CommandError;
+import io.dbfs.rpc.HostNameCache;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,7 @@ public final class Dbfs extends BaseCommand implements CommandFactory {
 
     private static CommandLine commandLine(List<NamedCommand> commands) {
         Logs.quietLibraries();
+        HostNameCache.shorten();
         CommandLine line = new CommandLine(new Dbfs());
         commands.forEach(command -> line.addSubcommand(command.name(), command.type()));
         addCommonOptions(line);

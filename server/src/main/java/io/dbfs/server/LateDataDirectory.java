@@ -54,7 +54,7 @@ final class LateDataDirectory implements AutoCloseable {
                 }
             }
         }));
-        return new Servers.Server(first.name(), this::listen, failed, this);
+        return new Servers.Server(first.name(), this::listen, this::hasRejoined, failed, this);
     }
 
     private void use(Servers.Server server) {
@@ -66,6 +66,10 @@ final class LateDataDirectory implements AutoCloseable {
     private synchronized void listen(Consumer<String> listener) {
         listeners.add(listener);
         running.ifPresent(server -> server.status().accept(listener));
+    }
+
+    private synchronized boolean hasRejoined() {
+        return running.filter(server -> server.rejoined().getAsBoolean()).isPresent();
     }
 
     private synchronized void restart(StartFailures.Start<Servers.Server> complete) {

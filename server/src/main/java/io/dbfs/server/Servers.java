@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Starts one server from its configuration file. */
@@ -136,12 +137,12 @@ public final class Servers {
     private static Server start(String name, ServerFile file, ProtectedServer.Starter starter) throws IOException {
         if (!file.hasKeys()) {
             Running running = starter.start(file.data());
-            return new Server(name, running.status(), running.failed(), running.handle());
+            return new Server(name, running.status(), running.rejoined(), running.failed(), running.handle());
         }
         SupernodeLink link = file.link();
         ProtectedServer server = new ProtectedServer(file.member(), file.storage(link), link, starter);
         server.start();
-        return new Server(name, server::listen, server.failed(), server);
+        return new Server(name, server::listen, server::hasRejoined, server.failed(), server);
     }
 
     private static Running runSupernode(Path file, SupernodeConfig config, Companion companion) throws IOException {
@@ -161,12 +162,13 @@ public final class Servers {
             metrics.close();
             throw e;
         }
-        return new Running(listener -> listener.accept("serving"), server.failed(), server::addresses, () -> {
-            started.close();
-            security.close();
-            server.close();
-            metrics.close();
-        });
+        return new Running(
+                listener -> listener.accept("serving"), server::hasRejoined, server.failed(), server::addresses, () -> {
+                    started.close();
+                    security.close();
+                    server.close();
+                    metrics.close();
+                });
     }
 
     /** Starts a storage node, which joins its cluster after this returns. */
@@ -190,7 +192,7 @@ public final class Servers {
                 },
                 cause -> {
                     Running running = runNode(file, config, Optional.of(cause), late);
-                    return new Server(name, running.status(), running.failed(), running.handle());
+                    return new Server(name, running.status(), running.rejoined(), running.failed(), running.handle());
                 });
         return late.supervise(server, () -> node(file));
     }
@@ -256,7 +258,7 @@ public final class Servers {
         if (s3.isPresent()) {
             s3.get().start(metrics.of(Role.GATEWAY));
         }
-        return new Running(server::listen, server.failed(), files::supernodes, () -> {
+        return new Running(server::listen, server::hasRejoined, server.failed(), files::supernodes, () -> {
             s3.ifPresent(RunningS3::close);
             audit.close();
             security.close();
@@ -290,6 +292,7 @@ public final class Servers {
         return new Server(
                 "gateway " + config.bindAddress(),
                 listener -> listener.accept("serving"),
+                () -> true,
                 new CompletableFuture<>(),
                 () -> {
                     s3.ifPresent(RunningS3::close);
@@ -305,11 +308,16 @@ public final class Servers {
      *
      * @param name kind and address, for messages
      * @param status accepts a listener, which receives one line when the server is ready, and after each change
+     * @param rejoined whether the server has caught up with its group, so that another member may be stopped; may block briefly
      * @param failed completes with one line when the server has failed permanently
      * @param handle stops the server
      */
     public record Server(
-            String name, Consumer<Consumer<String>> status, CompletableFuture<String> failed, AutoCloseable handle) {}
+            String name,
+            Consumer<Consumer<String>> status,
+            BooleanSupplier rejoined,
+            CompletableFuture<String> failed,
+            AutoCloseable handle) {}
 
     /** The metrics of a server, and the endpoint that its configuration may name. */
     private static final class ServerMetrics implements Closeable {

@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -75,14 +76,21 @@ public final class SupernodeServer implements AutoCloseable {
 
     private final String address;
     private final Supplier<List<String>> members;
+    private final BooleanSupplier rejoined;
     private final CompletableFuture<String> failed;
     private final Resources resources;
     private final ConsoleLinks consoleLinks;
 
     record Serving(int port, Supplier<List<String>> members, ConsoleLinks consoleLinks) {}
 
-    SupernodeServer(String address, Serving serving, CompletableFuture<String> failed, Resources resources) {
+    SupernodeServer(
+            String address,
+            Serving serving,
+            BooleanSupplier rejoined,
+            CompletableFuture<String> failed,
+            Resources resources) {
         this.address = address;
+        this.rejoined = rejoined;
         this.members = serving.members();
         this.consoleLinks = serving.consoleLinks();
         this.failed = failed;
@@ -116,6 +124,8 @@ public final class SupernodeServer implements AutoCloseable {
             wire.security().system().storeIn(List.of(directory.path()));
             JRaftGroups groups = resources.add(new JRaftGroups(InstantSource.system(), System::nanoTime));
             resources.measure(groups::describe);
+            boolean isNew = config.joins()
+                    && LostReplica.isEmpty(groupConfig(config, directory), directory.resolve(STATE_FOLDER));
             if (config.joins() || hasLostItsData(config, directory, groups, wire)) {
                 LostReplica.join(groupConfig(config, directory), directory.resolve(STATE_FOLDER));
             }
@@ -144,7 +154,8 @@ public final class SupernodeServer implements AutoCloseable {
                     config.apiBind(),
                     config.self().raftAddress(),
                     directory.path());
-            return new SupernodeServer(config.self().apiAddress(), serving, failed, resources);
+            return new SupernodeServer(
+                    config.self().apiAddress(), serving, () -> isNew || group.hasCaughtUp(), failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
@@ -403,6 +414,14 @@ public final class SupernodeServer implements AutoCloseable {
         return Stream.concat(Stream.of(address), members.get().stream())
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Whether this process has caught up with the leader, so that another one may be stopped. It is also true for a new process
+     * that is to be added. Blocks for at most an election timeout.
+     */
+    public boolean hasRejoined() {
+        return rejoined.getAsBoolean();
     }
 
     /** Completes with a one-line reason when the process cannot continue. It should then exit and may be restarted. */

@@ -76,7 +76,7 @@ public final class MemorySupernode {
                     resources);
             String address = new HostPort(HostPort.parse(apiBind).host(), serving.port()).toString();
             self.set(new SupernodeMember(address, group.leadership().leaderRaftAddress()));
-            return new SupernodeServer(address, serving, failed, resources);
+            return new SupernodeServer(address, serving, group::hasCaughtUp, failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;

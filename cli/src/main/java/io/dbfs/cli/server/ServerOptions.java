@@ -14,6 +14,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -38,8 +39,10 @@ final class ServerOptions {
         SystemdNotifier.starting();
         ServiceWatchdog.begin();
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
+            Optional<StartingFile> starting = StartingFile.create(System.getenv(StartingFile.VARIABLE));
             Servers.Server server = start.from(file);
             lifetime.add(server.name(), server.handle());
+            starting.ifPresent(marker -> lifetime.add("the wait for the group", marker.removeWhen(server.rejoined())));
             server.status().accept(status -> {
                 out.println(server.name() + ": " + status);
                 out.flush();

@@ -72,7 +72,7 @@ class ServerCommandTest {
 
         @Override
         public Integer call() throws IOException {
-            server.serve(file -> new Server("node n", status, failed, () -> {}), false, spec.commandLine());
+            server.serve(file -> new Server("node n", status, () -> true, failed, () -> {}), false, spec.commandLine());
             return 0;
         }
     }

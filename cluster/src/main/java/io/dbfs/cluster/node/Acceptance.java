@@ -1,6 +1,7 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.rpc.leader.SupernodeContact;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class Acceptance {
     /** Last time at which no permanent problem was known. */
     private long lastHealthyNanos;
 
+    private long acceptedNanos;
     private boolean joined;
     private boolean reported;
     private boolean ended;
@@ -87,8 +89,16 @@ final class Acceptance {
     private void acceptedByBoth() {
         if (joined && reported && !status.equals(SERVING)) {
             identity.accept();
+            acceptedNanos = nanoTime.getAsLong();
             setStatus(SERVING);
         }
+    }
+
+    /** Returns how long the node has been in service; empty if it is still waiting. */
+    synchronized Optional<Duration> servingFor() {
+        return status.equals(SERVING)
+                ? Optional.of(Duration.ofNanos(nanoTime.getAsLong() - acceptedNanos))
+                : Optional.empty();
     }
 
     /** The cluster refuses the node permanently. */

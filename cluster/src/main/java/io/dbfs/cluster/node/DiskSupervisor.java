@@ -55,6 +55,7 @@ final class DiskSupervisor {
     private volatile NodeReport measured = NodeReport.getDefaultInstance();
     private volatile Optional<String> notJoined = Optional.empty();
     private volatile boolean hasServed;
+    private volatile boolean hasLeft;
     private Duration backoff = RETRY_MIN;
 
     DiskSupervisor(
@@ -88,6 +89,7 @@ final class DiskSupervisor {
             delay = RETRY_MIN;
             try {
                 if (!openAndServe()) {
+                    hasLeft = true;
                     Uninterruptibles.awaitUninterruptibly(closing);
                 }
             } catch (IOException | RuntimeException e) {
@@ -221,6 +223,11 @@ final class DiskSupervisor {
     /** Whether the disk is known to have been a node of the cluster. */
     boolean hasServed() {
         return hasServed;
+    }
+
+    /** Whether the disk is a node of the cluster again, or has been decommissioned. */
+    boolean hasRejoined() {
+        return hasLeft || running.filter(disk -> disk.node().joined().isDone()).isPresent();
     }
 
     Optional<DiskFault> fault() {

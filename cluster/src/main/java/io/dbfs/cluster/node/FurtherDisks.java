@@ -4,6 +4,7 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.proto.DiskFault;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.support.host.OshiHostStatistics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class FurtherDisks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FurtherDisks.class);
     private static final long CLOSE_SECONDS = 20;
+
+    /** A disk also counts as failed while it waits for its key, which it gets soon after the supernode responds. */
+    private static final Duration FAILED_DISK_WAIT = Duration.ofSeconds(30);
 
     private final Optional<Setup> setup;
     private final Map<DiskConfig, DiskSupervisor> disks = new ConcurrentHashMap<>();
@@ -70,6 +74,18 @@ final class FurtherDisks implements AutoCloseable {
 
     boolean haveServed() {
         return disks.values().stream().anyMatch(DiskSupervisor::hasServed);
+    }
+
+    /**
+     * Whether no disk has to be waited for any longer.
+     *
+     * @param serving how long the process has been in service
+     */
+    boolean haveRejoined(Duration serving) {
+        boolean skipsFailed = serving.compareTo(FAILED_DISK_WAIT) >= 0;
+        return disks.values().stream()
+                .allMatch(disk ->
+                        disk.hasRejoined() || (skipsFailed && disk.fault().isPresent()));
     }
 
     Stream<DiskFault> faults() {

@@ -158,6 +158,17 @@ final class NodeProcess implements AutoCloseable {
         return !contact.isOutsideGroup();
     }
 
+    /** As {@link NodeServer#hasRejoined}. */
+    boolean hasRejoined() {
+        // A process that has been outside the group only briefly may be about to enter it.
+        boolean staysOutside = contact.isOutsideGroup() && contact.isOutdated();
+        return first.flatMap(node -> node.acceptance().servingFor())
+                        .filter(further::haveRejoined)
+                        .isPresent()
+                && (staysOutside
+                        || parts.group().map(ReplicatedGroup::hasCaughtUp).orElse(true));
+    }
+
     /** Only a process whose data directory is open has a replica. */
     private DiskParts firstParts() {
         return parts.first().orElseThrow();

@@ -257,6 +257,14 @@ public final class NodeServer implements AutoCloseable {
     }
 
     /**
+     * Whether all working disks are in service and the replica of the metadata has caught up, so that another process of the
+     * cluster may be stopped. Blocks for at most an election timeout.
+     */
+    public boolean hasRejoined() {
+        return process.hasRejoined();
+    }
+
+    /**
      * Calls the listener with one line whenever the node's status changes. The first call comes when cluster and supernode have
      * accepted the node, or when it has waited for long and keeps waiting; never for a node that {@link #failed}.
      */

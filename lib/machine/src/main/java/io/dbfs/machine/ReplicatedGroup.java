@@ -105,6 +105,14 @@ public interface ReplicatedGroup extends AutoCloseable {
         return members().stream().filter(member -> !member.raftAddress().equals(raftAddress));
     }
 
+    /**
+     * Whether this replica leads, or follows a leader and has all of its committed entries, so that it can count toward a
+     * quorum at once. Blocks for at most an election timeout.
+     */
+    default boolean hasCaughtUp() {
+        return leadership().leads();
+    }
+
     /** Health of this replica. */
     default ReplicaHealth health() {
         return ReplicaHealth.RUNNING;

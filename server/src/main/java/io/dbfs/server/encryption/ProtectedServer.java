@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class ProtectedServer implements AutoCloseable {
     /** A server that has been started. */
     public record Running(
             Consumer<Consumer<String>> status,
+            BooleanSupplier rejoined,
             CompletableFuture<String> failed,
             Supplier<List<String>> supernodes,
             AutoCloseable handle) {}
@@ -134,6 +136,11 @@ public final class ProtectedServer implements AutoCloseable {
         } else if (!waiting.isEmpty()) {
             listener.accept(waiting);
         }
+    }
+
+    /** Whether the server runs and has caught up with its group. */
+    public synchronized boolean hasRejoined() {
+        return running != null && running.rejoined().getAsBoolean();
     }
 
     /** Completes with one line when the server has failed permanently. */

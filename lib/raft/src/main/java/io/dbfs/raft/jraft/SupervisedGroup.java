@@ -14,6 +14,7 @@ import io.dbfs.proto.HistoryOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A replica that is reopened after disk failures. While closed it acts as a follower without a known leader. Thread-safe. */
 final class SupervisedGroup implements ReplicatedGroup {
+    private final GroupConfig config;
     private final Runnable end;
     private volatile @Nullable JRaftGroup current;
     private volatile ReplicaHealth health = ReplicaHealth.RUNNING;
@@ -33,7 +35,8 @@ final class SupervisedGroup implements ReplicatedGroup {
     private final List<LeadershipListener> listeners = new ArrayList<>();
 
     /** @param end closes the open replica permanently */
-    SupervisedGroup(Runnable end) {
+    SupervisedGroup(GroupConfig config, Runnable end) {
+        this.config = config;
         this.end = end;
     }
 
@@ -64,6 +67,22 @@ final class SupervisedGroup implements ReplicatedGroup {
         Optional<String> transfer = group == null ? Optional.empty() : group.transfer();
         return transfer.map(detail -> new ReplicaHealth(ReplicaHealth.State.REFILLING, detail))
                 .orElse(health);
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        Leadership now = last;
+        if (now.leads()) {
+            return true;
+        }
+        // A follower knows the leader only after the leader has reached it.
+        if (now.leaderRaftAddress().isEmpty() || health().state() != ReplicaHealth.State.RUNNING) {
+            return false;
+        }
+        try (CommitIndexQuery query = new CommitIndexQuery(config)) {
+            OptionalLong commit = query.ask(now.leaderRaftAddress());
+            return commit.isPresent() && logEnd().index() >= commit.getAsLong();
+        }
     }
 
     @Override

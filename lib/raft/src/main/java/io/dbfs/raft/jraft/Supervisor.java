@@ -57,7 +57,7 @@ final class Supervisor {
     private final ReplicaFiles files;
     private final LongSupplier nanoTime;
     private final Runnable released;
-    private final SupervisedGroup group = new SupervisedGroup(this::close);
+    private final SupervisedGroup group;
     private final ReopenPolicy reopen = new ReopenPolicy();
     private final ScheduledExecutorService thread;
 
@@ -73,6 +73,7 @@ final class Supervisor {
         this.spec = spec;
         this.name = spec.config().groupId() + "@" + spec.config().raftAddress();
         this.opener = opener;
+        this.group = new SupervisedGroup(spec.config(), this::close);
         this.files = new ReplicaFiles(spec.config().directory(), spec.state(), clock);
         this.nanoTime = nanoTime;
         this.nextShortAttemptNanos = nanoTime.getAsLong();

@@ -67,6 +67,21 @@ final class CatchUpTest {
     }
 
     @Test
+    void aMemberHasCaughtUpOnlyWhenItHasTheCommittedEntries() throws Exception {
+        startLeader(RaftSnapshotPolicy.DEFAULT);
+        addStalledLearner();
+        assertTrue(replicas.group(leader).hasCaughtUp());
+        assertFalse(replicas.group(member).hasCaughtUp());
+
+        link.release();
+        Await.until("the member has caught up", replicas.group(member)::hasCaughtUp);
+        assertTrue(replicas.wasRestored(member));
+
+        replicas.stop(leader);
+        assertFalse(replicas.group(member).hasCaughtUp());
+    }
+
+    @Test
     void aTransferResumesAfterARestartOfTheMember() throws Exception {
         startLeader(RaftSnapshotPolicy.DEFAULT);
         addStalledLearner();
