@@ -30,12 +30,15 @@ data:
     set -eu
     address="$POD.dbfs-supernode.dbfs.svc"
     encrypt='false'
+    setup='false'
     file=/etc/dbfs/supernode.yaml
     
     enroll() {
       if [ "$POD" != dbfs-supernode-0 ] || [ -e /token/token ]; then
         until [ -e /token/token ]; do sleep 2; done
         dbfs join - --no-start "$@" < /token/token
+        # For the readiness probe, if no setup container adds this process.
+        [ "$setup" = true ] || touch /tmp/new
       elif [ "$encrypt" = true ]; then
         # The recovery key must stay out of the log. The setup container replaces it, and stores the new one.
         dbfs init --no-start --encrypt "$@" > /dev/null

@@ -115,7 +115,8 @@ spec:
           readinessProbe:
             exec:
               # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
-              command: [sh, -c, "! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+              # A new supernode process does not wait, because the administrator adds it only after it is ready.
+              command: [sh, -c, "test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
             periodSeconds: 3
             timeoutSeconds: 5
           livenessProbe:

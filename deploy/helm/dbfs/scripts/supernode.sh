@@ -3,12 +3,15 @@
 set -eu
 address="$POD.dbfs-supernode.{{ .Release.Namespace }}.svc"
 encrypt='{{ .Values.encryption.enabled }}'
+setup='{{ .Values.setup.enabled }}'
 file=/etc/dbfs/supernode.yaml
 
 enroll() {
   if [ "$POD" != dbfs-supernode-0 ] || [ -e /token/token ]; then
     until [ -e /token/token ]; do sleep 2; done
     dbfs join - --no-start "$@" < /token/token
+    # For the readiness probe, if no setup container adds this process.
+    [ "$setup" = true ] || touch /tmp/new
   elif [ "$encrypt" = true ]; then
     # The recovery key must stay out of the log. The setup container replaces it, and stores the new one.
     dbfs init --no-start --encrypt "$@" > /dev/null

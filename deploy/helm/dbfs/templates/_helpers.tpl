@@ -43,9 +43,10 @@ startupProbe:
   failureThreshold: 150
 readinessProbe:
   exec:
-    {{- if eq .Values.podManagementPolicy "OrderedReady" }}
+    {{- if or (eq .Values.podManagementPolicy "OrderedReady") (not .Values.setup.enabled) }}
     # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
-    command: [sh, -c, "! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+    # A new supernode process does not wait, because the administrator adds it only after it is ready.
+    command: [sh, -c, "test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
     {{- else }}
     command: [test, "!", -e, /tmp/starting]
     {{- end }}

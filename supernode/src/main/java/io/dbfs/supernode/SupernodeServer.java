@@ -124,8 +124,6 @@ public final class SupernodeServer implements AutoCloseable {
             wire.security().system().storeIn(List.of(directory.path()));
             JRaftGroups groups = resources.add(new JRaftGroups(InstantSource.system(), System::nanoTime));
             resources.measure(groups::describe);
-            boolean isNew = config.joins()
-                    && LostReplica.isEmpty(groupConfig(config, directory), directory.resolve(STATE_FOLDER));
             if (config.joins() || hasLostItsData(config, directory, groups, wire)) {
                 LostReplica.join(groupConfig(config, directory), directory.resolve(STATE_FOLDER));
             }
@@ -154,8 +152,7 @@ public final class SupernodeServer implements AutoCloseable {
                     config.apiBind(),
                     config.self().raftAddress(),
                     directory.path());
-            return new SupernodeServer(
-                    config.self().apiAddress(), serving, () -> isNew || group.hasCaughtUp(), failed, resources);
+            return new SupernodeServer(config.self().apiAddress(), serving, group::hasCaughtUp, failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
@@ -417,8 +414,8 @@ public final class SupernodeServer implements AutoCloseable {
     }
 
     /**
-     * Whether this process has caught up with the leader, so that another one may be stopped. It is also true for a new process
-     * that is to be added. Blocks for at most an election timeout.
+     * Whether this process has caught up with the leader, so that another one may be stopped. Blocks for at most an election
+     * timeout.
      */
     public boolean hasRejoined() {
         return rejoined.getAsBoolean();

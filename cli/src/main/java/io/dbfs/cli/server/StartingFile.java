@@ -54,6 +54,7 @@ final class StartingFile {
 
     /** Removes the file in the background as soon as the condition holds. Closing the result abandons that. */
     AutoCloseable removeWhen(BooleanSupplier rejoined) {
+        LOG.info("this server is not ready until it has caught up with its group");
         DaemonThreads.start("await-group", () -> {
             while (Polling.pause(POLL_INTERVAL) && !stopping) {
                 if (tryToRemove(rejoined)) {

@@ -32,18 +32,19 @@ final class RejoinIT {
     }
 
     @Test
-    void aSupernodeProcessNeedsAQuorumUnlessItIsNew() throws Exception {
+    void aSupernodeProcessNeedsAQuorumThatItBelongsTo() throws Exception {
         String first = address();
         String second = address();
         String members = "members: [%s, %s, %s]".formatted(first, second, address());
 
         Server alone = supernode("first", first, members);
         assertFalse(alone.rejoined().getAsBoolean());
-        assertTrue(supernode("new", address(), "join: true").rejoined().getAsBoolean());
+        Server empty = supernode("empty", address(), "join: true");
 
         Server other = supernode("second", second, members);
         Await.until("the first process", alone.rejoined());
         Await.until("the second process", other.rejoined());
+        assertFalse(empty.rejoined().getAsBoolean());
     }
 
     @Test

@@ -106,8 +106,8 @@ public interface ReplicatedGroup extends AutoCloseable {
     }
 
     /**
-     * Whether this replica leads, or follows a leader and has all of its committed entries, so that it can count toward a
-     * quorum at once. Blocks for at most an election timeout.
+     * Whether this replica leads, or follows a leader as closely as a new voter must, so that it can count toward a quorum
+     * at once. Blocks for at most an election timeout.
      */
     default boolean hasCaughtUp() {
         return leadership().leads();

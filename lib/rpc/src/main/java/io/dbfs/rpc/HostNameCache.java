@@ -13,6 +13,7 @@ public final class HostNameCache {
 
     private static final String NEGATIVE_TTL = "networkaddress.cache.negative.ttl";
     private static final String JVM_SYSTEM_TTL = "sun.net.inetaddr.ttl";
+    private static final String DEFAULT_NEGATIVE_SECONDS = "10";
     private static final String SECONDS = "2";
 
     private HostNameCache() {}
@@ -21,6 +22,8 @@ public final class HostNameCache {
     public static void shorten() {
         if (Security.getProperty(TTL) == null && System.getProperty(JVM_SYSTEM_TTL) == null) {
             Security.setProperty(TTL, SECONDS);
+        }
+        if (DEFAULT_NEGATIVE_SECONDS.equals(Security.getProperty(NEGATIVE_TTL))) {
             Security.setProperty(NEGATIVE_TTL, SECONDS);
         }
         if (System.getProperty(TTL) == null) {

@@ -81,7 +81,8 @@ final class SupervisedGroup implements ReplicatedGroup {
         }
         try (CommitIndexQuery query = new CommitIndexQuery(config)) {
             OptionalLong commit = query.ask(now.leaderRaftAddress());
-            return commit.isPresent() && logEnd().index() >= commit.getAsLong();
+            // Under continuous writes, a member outside the fastest quorum is always slightly behind.
+            return commit.isPresent() && commit.getAsLong() - logEnd().index() <= MemberChanges.CATCH_UP_MARGIN;
         }
     }
 

@@ -67,7 +67,7 @@ final class CatchUpTest {
     }
 
     @Test
-    void aMemberHasCaughtUpOnlyWhenItHasTheCommittedEntries() throws Exception {
+    void aMemberHasCaughtUpOnlyWhenItHasTheStateAndALeader() throws Exception {
         startLeader(RaftSnapshotPolicy.DEFAULT);
         addStalledLearner();
         assertTrue(replicas.group(leader).hasCaughtUp());
