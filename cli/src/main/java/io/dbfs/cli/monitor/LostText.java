@@ -60,8 +60,12 @@ public final class LostText {
 
     /** The summary on standard error. */
     static String summary(LostReport lost) {
-        return "chunks lost: " + lost.chunks().size() + ", in " + lost.files()
-                + " files; restart unreachable nodes, or replace these files from a copy (to list them for rsync: dbfs status --lost -0)";
+        long files = lost.files();
+        String remedy = files == 0
+                ? "run dbfs fsck to find the snapshots that contain them"
+                : "replace these files from a copy (to list them for rsync: dbfs status --lost -0)";
+        return "chunks lost: " + lost.chunks().size() + ", in " + files + (files == 1 ? " file" : " files")
+                + "; restart any unreachable nodes, or " + remedy;
     }
 
     private static String paths(List<String> paths) {

@@ -49,7 +49,7 @@ final class StartingFile {
     }
 
     private static CommandFailure unusable(String cause) {
-        return CommandFailure.failed(cause + "; set " + VARIABLE + " to a new file in a writable directory");
+        return CommandFailure.usage(cause + "; set " + VARIABLE + " to a new file in a writable directory");
     }
 
     /** Removes the file in the background as soon as the condition holds. Closing the result abandons that. */

@@ -37,6 +37,13 @@ class LostTextTest {
     }
 
     @Test
+    void aChunkThatOnlySnapshotsContainHasItsOwnRemedy() {
+        LostReport.Chunk chunk = new LostReport.Chunk("first", "a", 10, List.of(1), List.of(), List.of());
+        String summary = LostText.summary(new LostReport(List.of(chunk), Map.of(), true));
+        assertTrue(summary.endsWith("run dbfs fsck to find the snapshots that contain them"), summary);
+    }
+
+    @Test
     void withoutLossesThereIsOneSentence() {
         assertEquals("No chunk is lost.\n", LostText.render(new LostReport(List.of(), Map.of(), true)));
     }
