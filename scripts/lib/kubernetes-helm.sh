@@ -110,11 +110,12 @@ join_new_servers() {
   done
 }
 
-# failed_probes POD: how many readiness probes of the present pod with this name have failed.
+# failed_probes POD: how many readiness probes of the present pod with this name have failed. Events would omit some.
 failed_probes() {
-  kubectl -n dbfs get events -o json \
-    --field-selector "involvedObject.uid=$(kubectl -n dbfs get pod "$1" -o jsonpath='{.metadata.uid}')" |
-    jq '[.items[] | select(.message | startswith("Readiness probe failed")) | .count] | add // 0'
+  local host uid
+  read -r host uid <<<"$(kubectl -n dbfs get pod "$1" -o jsonpath='{.spec.nodeName} {.metadata.uid}')"
+  kubectl get --raw "/api/v1/nodes/$host/proxy/metrics/probes" |
+    awk -v uid="$uid" '/^prober_probe_total.*"Readiness".*"failed"/ && index($0, uid) { count += $NF } END { print count + 0 }'
 }
 
 # runs_next SERVER NUMBER: whether this pod has been replaced, or is being replaced.
