@@ -26,7 +26,7 @@ THREAD_DUMP_SECONDS = 3
 class Limits:
     # The time without progress after which a JVM counts as hung.
     hang_seconds: float
-    # Whether the whole run is over. The class that is running then has no result.
+    # Whether the whole run is over. The class that is running then has a result only if one of its tests has failed.
     is_over: Callable[[], bool]
 
 
@@ -114,6 +114,8 @@ def run_jvm(command: list[str], directory: Path, variables: dict[str, str], tran
         transcript.fail(f"no progress for {limits.hang_seconds:.0f} s; the log has the stacks of all threads")
     elif not limits.is_over() and (process.returncode != 0 or len(transcript.finished) < classes):
         transcript.fail(f"the test JVM {describe_exit(process.returncode)}")
+    elif transcript.result.failures and transcript.result.name not in transcript.finished:
+        transcript.end_class()
 
 
 def describe_exit(status: int) -> str:

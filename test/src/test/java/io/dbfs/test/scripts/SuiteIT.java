@@ -286,20 +286,42 @@ final class SuiteIT {
         assertEquals("2 5\n", Files.readString(home.resolve("soak-arguments")));
     }
 
-    /** The thrasher gets 10 of 18 minutes. The clock stands at 0 until the file {@code late} exists. */
+    /** The thrasher gets 10 of 18 minutes. */
     private Output exploreWithOverrun(int minutes) throws IOException {
         checkout.addScript("scripts/system-tests/soak", "echo $@ >../soak-arguments");
+        return runWithClock(10 + minutes, "explore --minutes 18 --seed 5 thrasher soak");
+    }
+
+    /** The clock stands at 0 until the file {@code late} exists, and then at the given minute. */
+    private Output runWithClock(int minute, String command) throws IOException {
         checkout.write("late.py", """
                 import pathlib, runpy, subprocess, time
                 def clock() -> float:
                     if not pathlib.Path("../late").exists():
                         return 0
                     pathlib.Path("../seen").touch()
-                    return (10 + %d) * 60
+                    return %d * 60
                 time.monotonic = clock
                 runpy.run_module("suite", run_name="__main__")
-                """.formatted(minutes));
-        return checkout.run("python3 -B late.py explore --minutes 18 --seed 5 thrasher soak");
+                """.formatted(minute));
+        return checkout.run("python3 -B late.py " + command);
+    }
+
+    @Test
+    void aClassThatTheTimeLimitInterruptsKeepsItsFailures() throws IOException {
+        checkout.addClass("EndlessTest", "@TestMethodOrder(MethodOrderer.MethodName.class)", """
+                @Test void fails() { fail("wrong"); }
+                @Test void waits() throws Exception {
+                  Files.createFile(Path.of("../../late"));
+                  Thread.currentThread().join();
+                }
+                """);
+
+        assertEnd(
+                1,
+                runWithClock(2, "test --only EndlessTest --minutes 1"),
+                "FAILED EndlessTest fails: wrong\n",
+                "\n0 passed, 1 failed, 0 skipped\n");
     }
 
     @Test
