@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class LeaseModelTest {
     private static final int SCHEDULES = 500;
+    private static final int MISTAKE_SCHEDULES = 10_000;
     private static final int LONG_SCHEDULES = Integer.getInteger("dbfs.lease.schedules", 100_000);
 
     @Test
@@ -27,11 +28,11 @@ final class LeaseModelTest {
         run(seed(), LONG_SCHEDULES);
     }
 
-    @Tag("long")
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void eachMistakeIsFound(Mistake mistake) {
-        for (int seed = 0; seed < LONG_SCHEDULES; seed++) {
+        for (int seed = 0; seed < MISTAKE_SCHEDULES; seed++) {
             try {
                 new Schedule(seed, mistake).run();
             } catch (AssertionError found) {
@@ -41,7 +42,7 @@ final class LeaseModelTest {
                 return;
             }
         }
-        fail("not found in " + LONG_SCHEDULES + " schedules");
+        fail("not found in " + MISTAKE_SCHEDULES + " schedules");
     }
 
     private static long seed() {

@@ -2,12 +2,14 @@ package io.dbfs.names.lease;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.RandomOperations;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.RenameOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -35,6 +37,7 @@ final class Schedule {
     private final Simulation simulation;
     private final ModelSupernode supernode;
     private final int steps;
+    private final boolean sharesFile;
 
     /** Once for each program that has not ended. */
     private final List<ModelMount> running = new ArrayList<>();
@@ -47,6 +50,7 @@ final class Schedule {
         simulation = new Simulation(seed);
         supernode = new ModelSupernode(simulation, mistake);
         steps = simulation.oneIn(LONG_ONE_IN) ? LONG_FACTOR * STEPS : STEPS;
+        sharesFile = simulation.oneIn(5);
     }
 
     /** Returns how many calls programs have made. Fails with the last events if anything is wrong. */
@@ -82,6 +86,10 @@ final class Schedule {
             running.add(mount);
             mount.after(pause(), () -> fill(mount, InodeId.ROOT.value(), steps));
         }
+        if (sharesFile) {
+            running.add(mount);
+            mount.after(pause(), () -> save(mount, steps));
+        }
     }
 
     private boolean goesOn(ModelMount mount, int left) {
@@ -106,6 +114,24 @@ final class Schedule {
                     : descends ? outcome.getInode().getId() : directory;
             mount.after(simulation.random.nextInt(1, 800), () -> fill(mount, next, left - 1));
         });
+    }
+
+    /** A program that replaces a file as editors do. All mounts replace the same one, so their renames conflict in a replay. */
+    private void save(ModelMount mount, int left) {
+        if (!goesOn(mount, left)) {
+            return;
+        }
+        long directory = ModelNames.TREE.get(0).getInode().getId();
+        NameOperation create = ModelNames.creation(directory, "new-" + mount.host, false);
+        NameOperation rename = NameOperation.newBuilder()
+                .setRename(RenameOperation.newBuilder()
+                        .setParent(directory)
+                        .setName(create.getCreate().getName())
+                        .setNewParent(directory)
+                        .setNewName(ByteString.copyFromUtf8("shared")))
+                .build();
+        Runnable next = () -> mount.after(simulation.random.nextInt(1, 2_000), () -> save(mount, left - 1));
+        mount.change(create, created -> mount.change(rename, renamed -> next.run()));
     }
 
     private void step(ModelMount mount, RandomOperations operations, int left) {
