@@ -110,8 +110,13 @@ spec:
           readinessProbe:
             exec:
               # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
-              # A new supernode process does not wait, because the administrator adds it only after it is ready.
-              command: [sh, -c, "test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+              # A supernode process that has never caught up does not wait, because the administrator adds it only after it is ready.
+              command:
+                - sh
+                - -c
+                - |
+                  test -e /tmp/starting || rm -f /tmp/new
+                  test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep .
             periodSeconds: 3
             timeoutSeconds: 5
           livenessProbe:

@@ -128,6 +128,8 @@ serves_next() { runs_next "$1" 2 && prints ': serving$' kubectl -n dbfs logs "db
 # has_been_probed SERVER COUNT
 has_been_probed() { runs_next "$1" 1 || (($(failed_probes "dbfs-$1-2") >= $2)); }
 
+has_ended() { ! kill -0 "$1"; }
+
 # upgrade_with_quorum: the rollout must wait for each new pod until the other servers have reached it.
 upgrade_with_quorum() {
   local upgrade server
@@ -141,6 +143,7 @@ upgrade_with_quorum() {
   done
   say "the rollout waits for pods that have not rejoined their groups"
   join_new_servers
+  await 900 "the rollout ends" has_ended "$upgrade"
   wait "$upgrade"
 }
 

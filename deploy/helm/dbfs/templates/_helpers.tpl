@@ -31,7 +31,7 @@ securityContext:
     drop: [ALL]
 {{- end }}
 
-{{/* A server is ready when it has caught up with its group, so that a rollout or a drain keeps a quorum. */}}
+{{/* A server is ready when it has caught up with its group, so that a rollout keeps a quorum. */}}
 {{- define "dbfs.probes" -}}
 env:
   - name: DBFS_STARTING_FILE
@@ -45,8 +45,13 @@ readinessProbe:
   exec:
     {{- if or (eq .Values.podManagementPolicy "OrderedReady") (not .Values.setup.enabled) }}
     # After an outage, the first pod must become ready without a quorum, so it waits for at most two minutes.
-    # A new supernode process does not wait, because the administrator adds it only after it is ready.
-    command: [sh, -c, "test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep ."]
+    # A supernode process that has never caught up does not wait, because the administrator adds it only after it is ready.
+    command:
+      - sh
+      - -c
+      - |
+        test -e /tmp/starting || rm -f /tmp/new
+        test -e /tmp/new || ! find /tmp -maxdepth 1 -name starting -mmin -2 | grep .
     {{- else }}
     command: [test, "!", -e, /tmp/starting]
     {{- end }}
