@@ -89,7 +89,13 @@ final class FullDisksIT {
         await("at most 2 % of " + before + " bytes are left", () -> availableBytes() <= before / 50);
         long stored =
                 Long.parseLong(Shell.run(deployment.mount(), "stat -c %s big").strip());
-        assertTrue(stored >= before * 0.96, stored + " of " + before + " bytes were stored");
+        // Placement is random and avoids a slow node, so one node can keep space for which there is no second replica.
+        await(stored + " stored bytes and the free space make up 96 % of " + before, () -> {
+            long free = deployment.status().getClusters(0).getNodesList().stream()
+                    .mapToLong(NodeStatus::getUsableFreeBytes)
+                    .sum();
+            return stored + free / 2 >= before * 0.96;
+        });
         assertEquals("", Shell.run(deployment.mount(), "cmp -n " + stored + " big <(seq 1 100000000)"));
 
         Shell.run(
