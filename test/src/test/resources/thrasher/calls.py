@@ -10,6 +10,7 @@ import sqlite3
 import sys
 
 PUNCH_HOLE_KEEP_SIZE = 3
+READ_BYTES = 4 << 20
 LIBC = ctypes.CDLL(None, use_errno=True)
 
 
@@ -38,6 +39,14 @@ def clone(descriptor, offset, source, source_offset):
 def read(path):
     with open(path, "rb") as file:
         return base64.b64encode(file.read()).decode()
+
+
+def pread(descriptor):
+    """Reads a whole file. A short read counts as the end of the file, so that a premature one is a finding."""
+    parts = [os.pread(descriptor, READ_BYTES, 0)]
+    while len(parts[-1]) == READ_BYTES:
+        parts.append(os.pread(descriptor, READ_BYTES, len(parts) * READ_BYTES))
+    return base64.b64encode(b"".join(parts)).decode()
 
 
 def sync(path):
@@ -95,8 +104,7 @@ def sql(path, statement):
 
 CALLS = {
     "open": open_file, "close": os.close, "fsync": os.fsync, "truncate": os.ftruncate,
-    "write": write, "punch": punch, "clone": clone, "read": read,
-    "pread": lambda descriptor: base64.b64encode(os.pread(descriptor, 1 << 22, 0)).decode(),
+    "write": write, "punch": punch, "clone": clone, "read": read, "pread": pread,
     "mkdir": os.mkdir, "rmdir": os.rmdir, "link": os.link, "rename": os.rename, "unlink": os.unlink,
     "sync": sync, "sync_each": sync_each, "sql": sql,
     "flock": lambda descriptor: fcntl.flock(descriptor, fcntl.LOCK_EX),
