@@ -7,7 +7,7 @@ License: Apache-2.0 AND MIT AND BSD-3-Clause AND LGPL-2.1-only
 # The native code in the jars adds no dependencies.
 AutoReqProv: no
 # On EL9, only the default Java, which is version 11, provides java-headless.
-Requires: (java-headless >= 1:17 or java-17-headless or java-21-headless or java-25-headless)
+Requires: (java-headless >= 1:25 or java-25-headless)
 Requires: fuse3
 Requires: fuse3-libs
 Requires: shadow-utils

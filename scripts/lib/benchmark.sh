@@ -16,7 +16,7 @@ build_benchmarks() {
   mkdir -p "$classes"
   annotations=$(annotation_path)
   find "$root"/{bench,test}/src/main/java -name '*.java' \
-    -exec "$JAVA_HOME/bin/javac" --release 17 -proc:none -d "$classes" -cp "$annotations$bench_class_path" {} +
+    -exec "$JAVA_HOME/bin/javac" --release 25 -proc:none -d "$classes" -cp "$annotations$bench_class_path" {} +
   touch "$classes/stamp"
 }
 

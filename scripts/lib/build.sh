@@ -43,7 +43,7 @@ make_build() {
   say "building; the first build fetches libraries and takes some minutes (whole output: $log)"
   stamp=$(mktemp "$build_home/stamp.XXXXXX")
   if ! (cd "$root" && mvn -B -Punchecked -Dmaven.test.skip=true -Djacoco.skip=true package \
-      org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath -Dmdep.outputFile=target/unchecked/classpath \
+      org.apache.maven.plugins:maven-dependency-plugin:build-classpath -Dmdep.outputFile=target/unchecked/classpath \
       -DincludeScope=runtime "-DexcludeArtifactIds=$annotation_jars" -pl cli -am) 2>&1 | show_progress "$log"; then
     rm -f "$stamp"
     grep -m 5 -E '^\[(ERROR|WARNING)\] .*\.java:' "$log" >&2 || grep -m 5 '^\[ERROR\]' "$log" >&2 || tail -n 5 "$log" >&2

@@ -7,7 +7,7 @@
 #   $version   of DBFS
 
 home=$root/target/containers
-base=localhost/debian:12-slim
+base=localhost/debian:13-slim
 # Podman wants to raise these, which not every host allows.
 limits=(--ulimit "nofile=$(ulimit -n):$(ulimit -n)" --ulimit nproc=4000:4000)
 
@@ -31,10 +31,10 @@ build_image() {
 # build_dbfs_image NAME: the image of deploy/container, on a base of its own, unless it has been made of the same build before.
 build_dbfs_image() {
   local contents file=$root/deploy/container/Dockerfile
-  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,jvm,keeper}.sh}; } | sha256sum | cut -c 1-32)
+  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,java,jvm,keeper}.sh}; } | sha256sum | cut -c 1-32)
   [[ $(podman image inspect --format '{{index .Labels "contents"}}' "$1" 2>/dev/null) != "$contents" ]] || return 0
   if ! podman image exists "$base"; then
-    require_debian bookworm
+    require_debian trixie
     tar -c -C "$cached" . | podman import - "$base" >/dev/null
   fi
   mkdir "$place/package"

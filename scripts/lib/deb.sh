@@ -60,11 +60,12 @@ add_control() {
   mkdir "$2/DEBIAN"
   size=$(du -sk --apparent-size "$2" | cut -f 1)
   sed "s/@VERSION@/$1/; s/@SIZE@/$size/; s/@ARCHITECTURE@/$architecture/" "$root/deploy/debian/control" >"$2/DEBIAN/control"
-  # Earlier releases mount with libfuse 2.
-  [[ -z ${release_scripts:-} ]] || sed -i 's/^Depends: .*/&, libfuse2/' "$2/DEBIAN/control"
+  # Earlier releases mount with libfuse 2, and run on Debian's default Java.
+  [[ -z ${release_scripts:-} ]] || sed -i 's/^Depends: .*/&, libfuse2, default-jre-headless/' "$2/DEBIAN/control"
   for script in preinst postinst prerm postrm; do
     install -m 755 "$root/deploy/debian/$script" "$2/DEBIAN/"
   done
+  sed -i -e "/^# @JAVA@\$/{r $root/scripts/lib/java.sh" -e 'd}' "$2/DEBIAN/preinst"
   cp "$root/deploy/debian/triggers" "$2/DEBIAN/"
   (
     cd "$2"

@@ -15,3 +15,15 @@ fetch_debian() {
   debootstrap --variant=minbase ${2:+--include="$2"} "$1" "$3" ${mirror:+"$mirror"} >"$3.log" 2>&1 ||
     die "debootstrap could not fetch Debian $1 (whole output: $3.log)"
 }
+
+# require_java_layer: sets $cached to a layer for an overlay filesystem that adds this host's Java to a system. Debian 12 has no
+# package of a supported Java.
+require_java_layer() { cached "java/$(cksum <"$JAVA_HOME/release" | cut -d ' ' -f 1)" copy_java; }
+
+# copy_java TREE
+copy_java() {
+  local home=$1/usr/lib/jvm/host
+  install -d "$home"
+  cp -rL "$JAVA_HOME"/{bin,conf,lib,release} "$home/" ||
+    die "$JAVA_HOME: cannot be copied to a test system; set JAVA_HOME to a self-contained JDK, such as Eclipse Temurin"
+}

@@ -1,5 +1,5 @@
 # Starts the keeper of a mount, which holds its kernel connection and replaces its daemon. Sourced, not run; needs jvm.sh.
-# shellcheck shell=bash disable=SC2154 # The launcher sets build, and jvm.sh sets java_release.
+# shellcheck shell=bash disable=SC2154 # The launcher sets build.
 
 # needs_keeper ARGUMENT...: whether a command line that serves a mount asks for a keeper that it does not have yet.
 needs_keeper() {
@@ -21,11 +21,11 @@ start_keeper() {
   jvm=(
     -Xint -Xshare:off -Xms2m -Xmn1m -Xmx16m -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError
     -Djnr.ffi.asm.enabled=false -Dslf4j.internal.verbosity=ERROR
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
     # The default mechanism runs a helper program of the JDK, which refuses to work for a JVM that was started before an upgrade of Java.
     -Djdk.lang.Process.launchMechanism=FORK
   )
   choose_tmpdir
-  ((java_release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   LC_ALL=C.UTF-8 MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2} \
     exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$(IFS=: && echo "${jars[*]}")" io.dbfs.daemon.keeper.KeeperMain "$1" "$build" "${@:2}"
 }

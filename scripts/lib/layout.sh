@@ -18,7 +18,7 @@ lay_out_program() {
   [[ ${2:-} == -l ]] && cp -rl "$build/lib" "$1/" 2>/dev/null || cp -r "$build/lib" "$1/"
   cp "$build/dbfs.jar" "$1/"
   cp "$root"/scripts/{dbfs,{,u}mount.dbfs} "$1/scripts/"
-  cp "$root"/scripts/lib/{packages,jvm,keeper}.sh "$root"/scripts/lib/{archive-classes,archive-daemons,reload-mounts} "$1/scripts/lib/"
+  cp "$root"/scripts/lib/{packages,java,jvm,keeper}.sh "$root"/scripts/lib/{archive-classes,archive-daemons,reload-mounts} "$1/scripts/lib/"
 }
 
 # activate BUILD: makes HOME/build-N the current build. Older ones are kept while processes use them.

@@ -4,7 +4,7 @@
 #
 # Uses these variables:
 #   $program   the script's name, for its messages
-#   $tree      the system that all machines start with, which stays as it is
+#   $tree      the system that all machines start with, which stays as it is; its layers are separated by colons
 #   $place     an empty directory for their disks
 #   $logs      where their journals go after a failure
 #   $address   an array: the address of each machine that there may be, by its name

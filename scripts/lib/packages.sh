@@ -1,5 +1,7 @@
 # Installs the distribution packages that the scripts need. Sourced, not run.
 
+. "${BASH_SOURCE[0]%/*}/java.sh"
+
 # say MESSAGE: prints progress on standard error, to keep standard output for the command's own output.
 say() { printf 'dbfs: %s\n' "$*" >&2; }
 
@@ -12,54 +14,16 @@ die() {
 # is_packaged: whether the package dbfs installed these files (scripts/packaging/package-deb). Its dependencies are the package manager's.
 is_packaged() { [[ $root == /usr/share/dbfs ]]; }
 
-# The oldest supported Java version.
-java_oldest=17
-
-# find_java [javac]: sets JAVA_HOME and java_release to a Java that is new enough, with a compiler if requested; fails if there is
-# none. Prefers the current JAVA_HOME, then the PATH.
-find_java() {
-  local program=${1:-java} path candidate
-  ! use_java "${JAVA_HOME:-}" "$program" || return 0
-  path=$(readlink -f "$(type -P "$program")") || true
-  for candidate in "${path%/bin/*}" /usr/lib/jvm/*; do
-    ! use_java "$candidate" "$program" || return 0
-  done
-  return 1
-}
-
-# use_java HOME PROGRAM: selects the Java in this directory if it has the program and is new enough.
-use_java() {
-  local line release=''
-  [[ -n $1 && -x $1/bin/java && -x $1/bin/$2 ]] || return 1
-  # Reading the file "release" is fast; without one, run java.
-  if [[ -r $1/release ]]; then
-    while read -r line; do
-      [[ $line != JAVA_VERSION=* ]] || release=${line#*=}
-    done <"$1/release"
-  fi
-  [[ -n $release ]] || release=$("$1/bin/java" -version 2>&1 | sed -n 's/.* version //p')
-  release=${release//\"/}
-  release=${release%%[!0-9]*}
-  ((${release:-0} >= java_oldest)) || return 1
-  export JAVA_HOME=$1
-  java_release=$release
-}
-
 has_library() { [[ -n $(compgen -G "/lib/*/$1" || compgen -G "/usr/lib/*/$1" || compgen -G "/usr/lib*/$1") ]]; }
 
 has_libfuse2() { has_library libfuse.so.2; }
 
-# missing_packages [run|build|erasure|test|programs|bench|hosts|nfs|samba|migration|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
+# missing_packages [run|erasure|test|programs|bench|hosts|nfs|samba|migration|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
     case $need in
-      build)
-        find_java javac || echo default-jdk-headless
-        command -v mvn >/dev/null || echo maven
-        ;;
       run)
-        find_java || echo default-jre-headless
         command -v fusermount3 >/dev/null || command -v fusermount >/dev/null || echo fuse3
         ;;
       erasure)
@@ -149,7 +113,6 @@ missing_packages() {
         command -v shellcheck >/dev/null || echo shellcheck
         [[ -d /usr/lib/python3/dist-packages/flake8 ]] || echo flake8
         [[ -d /usr/lib/python3/dist-packages/mypy ]] || echo mypy
-        command -v npm >/dev/null || echo npm
         ;;
       browser) command -v chromium >/dev/null || echo chromium ;;
       python) command -v python3 >/dev/null || echo python3 ;;
@@ -189,7 +152,6 @@ missing_packages() {
         command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2
         has_library libisal.so.2 || echo libisal2
-        find_java javac || echo default-jdk-headless
         command -v gcc >/dev/null || echo gcc libc6-dev | tr ' ' '\n'
         command -v pkg-config >/dev/null || echo pkg-config
         pkg-config --exists fuse3 2>/dev/null || echo libfuse3-dev
@@ -215,12 +177,27 @@ missing_programs() {
 require_packages() {
   local missing compiler=''
   case " $* " in *' build '* | *' bench '*) compiler=javac ;; esac
-  # Export the result, to avoid repeated searches.
-  find_java $compiler || true
+  require_java $compiler
   mapfile -t missing < <(missing_packages "$@" | awk '!seen[$0]++')
   [[ ${#missing[@]} -eq 0 ]] || install_packages "${missing[@]}"
-  find_java $compiler || die "no Java ${compiler:+compiler }of release $java_oldest or newer found; set JAVA_HOME"
+  if [[ " $* " == *' build '* ]]; then
+    . "${BASH_SOURCE[0]%/*}/build-tools.sh"
+    require_maven
+  fi
 }
+
+# require_java [javac]: sets JAVA_HOME, after installing Java if it is missing and the distribution has it.
+require_java() {
+  local package
+  ! find_java "$@" || return 0
+  package=$(java_package "$@")
+  if [[ $EUID -eq 0 ]] && ! is_packaged && apt_offers "$package"; then
+    install_packages "$package"
+  fi
+  find_java "$@" || die "$(describe_missing_java "$@")"
+}
+
+apt_offers() { { apt-cache show "$1" || { apt-get update -q && apt-cache show "$1"; }; } >/dev/null 2>&1; }
 
 install_packages() {
   command -v apt-get >/dev/null || die "missing: $* (apt-get is not available; install them manually)"

@@ -20,7 +20,7 @@ final class ClassArchiveTest {
     @Test
     void theTemporarySystemLeavesThePortOfTheConsoleFree() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "FUSE is not available");
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
         Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("java"), """
                 #!/bin/sh
                 echo "$@" >>"$JAVA_HOME/calls"

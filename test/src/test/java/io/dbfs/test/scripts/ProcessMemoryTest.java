@@ -74,7 +74,7 @@ final class ProcessMemoryTest {
                 export DBFS_CGROUP=$PWD DBFS_JAVA_OPTS=
                 . '%1$s/packages.sh'
                 . '%1$s/jvm.sh'
-                java_release=17 build=$PWD JAVA_HOME='%2$s'
+                build=$PWD JAVA_HOME='%2$s'
                 jvm_flags "$(role_of %3$s)" %3$s
                 echo "${jvm[*]}"
                 """.formatted(LIB, System.getProperty("java.home"), command));
