@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 /** The validated command line. */
 final class BenchOptions {
+    @SuppressWarnings("InlineFormatString") // The text is too long for its method.
     private static final String USAGE = """
             usage: scripts/bench [OPTION...] [DIR]
 
@@ -46,6 +47,7 @@ final class BenchOptions {
             %s
             Exit status: 0 measured, 1 failed, 2 wrong usage, 130 or 143 interrupted.
             """;
+
     private static final int SUPERNODES = 3;
 
     final Set<Experiment> experiments = EnumSet.noneOf(Experiment.class);

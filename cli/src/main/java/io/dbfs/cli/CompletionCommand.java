@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
         footer = "dbfs completion zsh")
 final class CompletionCommand extends BaseCommand {
     /** Also handles the first completion, for which the shell has just loaded this file. */
+    @SuppressWarnings("InlineFormatString") // The text is too long for its method.
     private static final String ZSH = """
             #compdef dbfs
             autoload -U +X bashcompinit && bashcompinit

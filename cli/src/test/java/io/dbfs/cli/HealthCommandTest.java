@@ -106,7 +106,7 @@ class HealthCommandTest {
             @Override
             public void syncChunks(SyncChunksRequest request, StreamObserver<SyncChunksReply> client) {
                 ServedRequest.waitFor(RequestWait.DISK);
-                CompletableFuture<Void> unused = written.thenRun(() -> {
+                CompletableFuture<Void> _ = written.thenRun(() -> {
                     client.onNext(SyncChunksReply.getDefaultInstance());
                     client.onCompleted();
                 });

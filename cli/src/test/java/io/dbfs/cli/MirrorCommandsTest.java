@@ -129,7 +129,7 @@ final class MirrorCommandsTest {
                 "copying has stopped",
                 SOON,
                 () -> !run("cluster", "list", "--json").out().contains("lag_files"));
-        InodeId unused = create("file");
+        var _ = create("file");
         main.store(1).scan(chunk -> main.store(1).damage(chunk.id()));
         expect(0, "will be replicated", "cluster", "mirror", "main", "standby", "--mode", "sync");
 
@@ -183,7 +183,7 @@ final class MirrorCommandsTest {
     @Tag("slow")
     void aDeletionThatTheMirrorMissedIsRepeatedAfterAFailover() {
         InodeId deleted = create("deleted");
-        InodeId unused = create("kept");
+        var _ = create("kept");
         awaitCopies(2);
         mount.unlink(Caller.ROOT, InodeId.ROOT, Name.of("deleted"));
         mount.forget(deleted, 1);
@@ -208,7 +208,7 @@ final class MirrorCommandsTest {
     @Test
     @Tag("slow")
     void aRepeatedFailoverDoesNotDescribeTheReverseDirection() {
-        InodeId unused = create("file");
+        var _ = create("file");
         awaitCopies(1);
         expect(0, "may be missing", "cluster", "fail", "main");
         expect(0, "an earlier failover", "cluster", "fail", "main");
@@ -217,7 +217,7 @@ final class MirrorCommandsTest {
     @Test
     @Tag("slow")
     void aFollowerOfARebuiltClusterMayReportBeforeItsLeader() {
-        InodeId unused = create("file");
+        var _ = create("file");
         awaitCopies(1);
         running.remove(standby);
         standby.close();

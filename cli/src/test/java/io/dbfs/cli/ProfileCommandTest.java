@@ -11,6 +11,7 @@ import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfiledOperation;
 import io.dbfs.support.host.HostName;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,7 @@ class ProfileCommandTest {
     void showsWhatTheMountReportsAfterTheTime() {
         long session = mount("a");
         CompletableFuture<CommandRun> command =
-                CompletableFuture.supplyAsync(() -> supernode.run("profile", "/mnt", "--for", "100ms"));
+                Concurrently.supply(() -> supernode.run("profile", "/mnt", "--for", "100ms"));
         AtomicReference<ProfileReport> report = new AtomicReference<>(ProfileReport.getDefaultInstance());
         boolean ended = Polling.await(
                 () -> {
@@ -96,7 +97,7 @@ class ProfileCommandTest {
         mount("another");
         long own = mount(HostName.current());
         CompletableFuture<CommandRun> command =
-                CompletableFuture.supplyAsync(() -> supernode.run("profile", "/mnt/", "--for", "100ms"));
+                Concurrently.supply(() -> supernode.run("profile", "/mnt/", "--for", "100ms"));
         AtomicReference<ProfileReport> report = new AtomicReference<>(ProfileReport.getDefaultInstance());
         Await.until("the command ends", Duration.ofMinutes(2), () -> {
             KeepAliveReply reply = supernode

@@ -276,7 +276,7 @@ final class MountAssembly {
 
     /** Runs the task after a short delay, so that several reports are batched. */
     private void runSoon(Runnable task) {
-        ScheduledFuture<?> unused = threads.timer()
+        ScheduledFuture<?> _ = threads.timer()
                 .schedule(() -> threads.workers().execute(task), ABANDONED_DELAY.toMillis(), TimeUnit.MILLISECONDS);
     }
 

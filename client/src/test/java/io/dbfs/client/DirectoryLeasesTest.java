@@ -21,6 +21,7 @@ import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -130,7 +131,7 @@ final class DirectoryLeasesTest {
         commits.hold();
         batches.hold();
 
-        CompletableFuture<Void> synced = CompletableFuture.runAsync(() -> holder.fsync(file));
+        CompletableFuture<Void> synced = Concurrently.run(() -> holder.fsync(file));
         Await.until("both requests are under way", () -> commits.areWaiting() && batches.areWaiting());
         batches.release();
         Await.until("the name is shipped", () -> !batches.areWaiting());
@@ -148,7 +149,7 @@ final class DirectoryLeasesTest {
         commits.hold();
         int shipped = batches.count();
 
-        CompletableFuture<Void> synced = CompletableFuture.runAsync(() -> holder.fsync(file));
+        CompletableFuture<Void> synced = Concurrently.run(() -> holder.fsync(file));
         Await.until("the contents are under way", commits::areWaiting);
         assertEquals(shipped, batches.count());
         commits.release();
@@ -262,7 +263,7 @@ final class DirectoryLeasesTest {
         holder.write(open, 0, DATA);
         holder.in("new");
         batches.hold();
-        CompletableFuture<Void> ending = CompletableFuture.runAsync(holder.fileSystem::close);
+        CompletableFuture<Void> ending = Concurrently.run(holder.fileSystem::close);
         Await.until("the journal is on its way", batches::areWaiting);
         assertFalse(system.hasContents(open.inode().value()));
         batches.release();
@@ -406,7 +407,7 @@ final class DirectoryLeasesTest {
     @Test
     void fsyncDoesNotWaitForTheReturnOfALease() {
         batches.hold();
-        CompletableFuture<Void> recall = CompletableFuture.runAsync(() -> other.put("file", DATA));
+        CompletableFuture<Void> recall = Concurrently.run(() -> other.put("file", DATA));
         Await.until("the return is on its way", batches::areWaiting);
         sync();
         batches.release();
@@ -418,7 +419,7 @@ final class DirectoryLeasesTest {
         batches.hold();
         holder.put("file", DATA);
         long file = holder.inode("file").value();
-        CompletableFuture<Void> syncing = CompletableFuture.runAsync(this::sync);
+        CompletableFuture<Void> syncing = Concurrently.run(this::sync);
         Await.until("the contents are stored", () -> batches.areWaiting() && system.hasContents(file));
         try (Channels admin = new Channels()) {
             StrayRequest request =

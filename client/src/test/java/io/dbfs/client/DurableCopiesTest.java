@@ -58,7 +58,7 @@ final class DurableCopiesTest {
 
     private List<Integer> others(int node) {
         List<Integer> others = new ArrayList<>(List.of(1, 2, 3));
-        others.remove((Integer) node);
+        others.removeIf(other -> other == node);
         return others;
     }
 

@@ -30,6 +30,7 @@ import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.rpc.Channels;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -99,7 +100,7 @@ final class HealthFactsTest {
 
     @Test
     void mountsAndSupernodesReportTheirProcesses() {
-        TestMount unused = system.patientMount();
+        var _ = system.patientMount();
         Await.until(
                 "the mount has reported",
                 () -> status().getMountsList().stream().anyMatch(mount -> isComplete(mount.getProcess())));
@@ -142,7 +143,7 @@ final class HealthFactsTest {
         mount.write(file, 0, "text");
         replies.refuse("Contents/Execute", Errno.EAGAIN);
         CompletableFuture<Void> stuck =
-                CompletableFuture.runAsync(() -> mount.fileSystem.tracked().fsync(file.inode(), file.handle(), false));
+                Concurrently.run(() -> mount.fileSystem.tracked().fsync(file.inode(), file.handle(), false));
         SlowOperation wait = awaitSlow("the stuck operation", operation -> true);
         assertEquals("fsync", wait.getOperation());
         assertEquals(file.inode().value(), wait.getInode());
@@ -201,7 +202,7 @@ final class HealthFactsTest {
     void aMountNotesItsSlowestOperationsWhileItIsProfiled() {
         TestMount mount = system.patientMount();
         FileSystem programs = mount.fileSystem.tracked();
-        TestMount unused = mount.in("directory");
+        var _ = mount.in("directory");
         long session = status().getMounts(0).getSession();
         HealthChecksGrpc.HealthChecksBlockingStub checks =
                 HealthChecksGrpc.newBlockingStub(channels.control(system.supernodeAddress()));

@@ -51,7 +51,7 @@ final class InstantTimeouts implements ClientInterceptor {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void sendMessage(Q message) {
-                A unused = ClientCalls.blockingUnaryCall(next, method, options, message);
+                var _ = ClientCalls.blockingUnaryCall(next, method, options, message);
                 throw timeout();
             }
         };

@@ -9,6 +9,7 @@ import io.dbfs.client.contents.PackUploader;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,7 +89,7 @@ final class MediumFilesTest {
         Map<String, Long> calls = writer.calls(() -> {
             for (int i = 0; i < 8; i++) {
                 String name = "f" + i;
-                syncs.add(CompletableFuture.runAsync(() -> writer.fsync(writer.open(name, TestMount.READ_WRITE))));
+                syncs.add(Concurrently.run(() -> writer.fsync(writer.open(name, TestMount.READ_WRITE))));
             }
             syncs.forEach(CompletableFuture::join);
         });

@@ -475,7 +475,7 @@ final class StolenIdsTest {
                         .build())
                 .getRefusal());
         // It guesses the victim's session, and lets go of everything: of its own.
-        LockReply unused = lock(
+        var _ = lock(
                 thieves, LockRequest.newBuilder().setHolder(session).setDropHolder(DropHolder.getDefaultInstance()));
         assertEquals(
                 LockResult.BUSY,

@@ -77,7 +77,7 @@ final class TakeoverTest {
     }
 
     private void crashDuring(Consumer<TestMount> request) {
-        boolean unused = mount().crashDuring(daemon -> {
+        boolean _ = mount().crashDuring(daemon -> {
             request.accept(daemon.in("work"));
             return true;
         });

@@ -85,7 +85,7 @@ final class FilesAccount implements ConsoleAccount {
 
     /** @throws ConsoleRefusal if gateways do not accept this user */
     void check() {
-        FileInfo unused = Refused.from(() -> client().stat(ROOT, /* follows= */ true));
+        FileInfo _ = Refused.from(() -> client().stat(ROOT, /* follows= */ true));
     }
 
     @Override
@@ -131,7 +131,7 @@ final class FilesAccount implements ConsoleAccount {
 
     @Override
     public void writeFile(String transfer, long offset, byte[] bytes, boolean last) {
-        boolean unused = Refused.from(() -> {
+        boolean _ = Refused.from(() -> {
             try {
                 client().sendPart(transfer, offset, bytes, last);
                 return true;

@@ -77,8 +77,7 @@ final class PageStream implements AutoCloseable {
                 sent = event;
             }
             long left = LENGTH.toNanos() - (nanoTime.getAsLong() - begun);
-            boolean unused =
-                    changed.await(Math.min(left, query.page().interval().toNanos()), TimeUnit.NANOSECONDS);
+            var _ = changed.await(Math.min(left, query.page().interval().toNanos()), TimeUnit.NANOSECONDS);
         } while (!closed && nanoTime.getAsLong() - begun < LENGTH.toNanos());
     }
 

@@ -52,7 +52,7 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void createVolume(CreateVolumeRequest request, StreamObserver<CreateVolumeReply> caller) {
         String id = VolumeIds.of(request.getName());
         calls.answer(caller, "volume " + id, () -> {
-            String unused = CsiCalls.required("name", request.getName());
+            var _ = CsiCalls.required("name", request.getName());
             VolumeCapabilities.requireSupported(request.getVolumeCapabilitiesList());
             VolumeCapabilities.requireSupported(request.getParametersMap());
             VolumeCapabilities.requirePossible(request.getCapacityRange());
@@ -130,7 +130,7 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void createSnapshot(CreateVolumeSnapshotRequest request, StreamObserver<CreateVolumeSnapshotReply> caller) {
         String id = VolumeIds.of(request.getName());
         calls.answer(caller, "snapshot " + id, () -> {
-            String unused = CsiCalls.required("name", request.getName());
+            var _ = CsiCalls.required("name", request.getName());
             String volume = CsiCalls.required("source_volume_id", request.getSourceVolumeId());
             VolumeCapabilities.requireSupported(request.getParametersMap());
             return CreateVolumeSnapshotReply.newBuilder()

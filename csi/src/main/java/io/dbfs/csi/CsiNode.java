@@ -53,7 +53,7 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
     @Override
     public void nodeUnpublishVolume(UnpublishVolumeRequest request, StreamObserver<NoFields> caller) {
         calls.answer(caller, request.getTargetPath(), () -> {
-            String unused = CsiCalls.required("volume_id", request.getVolumeId());
+            var _ = CsiCalls.required("volume_id", request.getVolumeId());
             volumes.unpublish(target("target_path", request.getTargetPath()));
             return NoFields.getDefaultInstance();
         });
@@ -63,7 +63,7 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
     @Override
     public void nodeGetVolumeStats(VolumeStatsRequest request, StreamObserver<VolumeStatsReply> caller) {
         calls.answer(caller, () -> {
-            String unused = CsiCalls.required("volume_id", request.getVolumeId());
+            var _ = CsiCalls.required("volume_id", request.getVolumeId());
             LocalSpace space = space(volumes.requirePublished(target("volume_path", request.getVolumePath())));
             return VolumeStatsReply.newBuilder()
                     .addUsage(VolumeUsage.newBuilder()

@@ -61,7 +61,7 @@ final class Provisioner implements AutoCloseable {
             requireMatch(existing.get(), range, source);
         } else if (source.getTypeCase() != VolumeSource.TypeCase.TYPE_NOT_SET) {
             volumeJobs.reportFailure(id);
-            Volume unused = volumeJobs.start(id, () -> prepareClone(id, range, source));
+            Volume _ = volumeJobs.start(id, () -> prepareClone(id, range, source));
         }
         volumeJobs.await(id);
         volumeJobs.reportFailure(id);

@@ -81,7 +81,7 @@ final class PublishedVolumes {
 
     private static void createDirectories(Path directory) {
         try {
-            Path unused = Files.createDirectories(directory);
+            var _ = Files.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

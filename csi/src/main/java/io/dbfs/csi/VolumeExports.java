@@ -6,10 +6,8 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.VolumeExportName;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.proto.CreateExportReply;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportsGrpc;
-import io.dbfs.proto.RemoveExportReply;
 import io.dbfs.proto.RemoveExportRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -42,7 +40,7 @@ final class VolumeExports implements AutoCloseable {
 
     void create(String id, InodeId volume) {
         try {
-            CreateExportReply unused = supernode.call(
+            var _ = supernode.call(
                     ExportsGrpc.getCreateExportMethod(),
                     CreateExportRequest.newBuilder()
                             .setName(VolumeExportName.of(volume))
@@ -60,7 +58,7 @@ final class VolumeExports implements AutoCloseable {
 
     void remove(InodeId volume) {
         try {
-            RemoveExportReply unused = supernode.call(
+            var _ = supernode.call(
                     ExportsGrpc.getRemoveExportMethod(),
                     RemoveExportRequest.newBuilder()
                             .setName(VolumeExportName.of(volume))

@@ -5,7 +5,6 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
-import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -54,7 +53,7 @@ final class VolumeQuotas implements AutoCloseable {
     void set(Directory volume, long bytes) {
         // The supernode must know a new directory.
         volume.sync();
-        SetQuotaReply unused = call(
+        var _ = call(
                 QuotasGrpc.getSetQuotaMethod(),
                 SetQuotaRequest.newBuilder()
                         .setSubject(subject(volume))

@@ -8,6 +8,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.concurrent.CallDeadline;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
@@ -101,7 +102,7 @@ final class DeferredFileSystem extends ForwardingFileSystem {
         if (isConnected()) {
             release.run();
         } else {
-            CompletableFuture<Void> unused = target.thenRunAsync(release);
+            var _ = target.thenRunAsync(release, DaemonThreads.executor("deferred-release"));
         }
     }
 

@@ -41,7 +41,7 @@ final class IdleMemory {
             System.gc();
             LibC.trimMemory();
         });
-        Future<?> unused = thread.scheduleWithFixedDelay(
+        Future<?> _ = thread.scheduleWithFixedDelay(
                 memory::releaseIfIdle, PERIOD.toSeconds(), PERIOD.toSeconds(), TimeUnit.SECONDS);
         return thread::shutdownNow;
     }

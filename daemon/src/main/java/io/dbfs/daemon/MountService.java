@@ -243,7 +243,7 @@ public final class MountService {
         TransportSecurity security = security(plan).identified();
         try (DbfsFileSystem fileSystem =
                 connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty())) {
-            FileSystem unused = forKernel(fileSystem, plan);
+            var _ = forKernel(fileSystem, plan);
         }
     }
 

@@ -24,7 +24,7 @@ record MountTraits(InodeId root, boolean readOnly, boolean checksPermissions) {
 
     /** Adds a record that stays for the life of this daemon. */
     void keep(KeptStore store) {
-        KeptRecord unused = store.add(
+        var _ = store.add(
                 RecordKind.MOUNT,
                 root.value(),
                 (readOnly ? READ_ONLY : 0) | (checksPermissions ? CHECKS_PERMISSIONS : 0));

@@ -109,7 +109,7 @@ public final class PersistentMountRecord {
      */
     public void setExpected(boolean expected) throws IOException {
         try (Channels channels = new Channels(SecurityDirectory.open(security, Role.MOUNT))) {
-            Object unused = new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(CALL_TIMEOUT))
+            Object _ = new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(CALL_TIMEOUT))
                     .supernode()
                     .call(SessionCalls.expectMount(host, mountPoint.toString(), expected));
         }

@@ -105,20 +105,20 @@ public final class WaitingMount implements AutoCloseable {
         }
         DaemonThreads.start("connect", () -> run(connector));
         if (inUse) {
-            String unused = awaitStatus(plan.config().operationTimeout());
+            var _ = awaitStatus(plan.config().operationTimeout());
         }
         mount.start();
     }
 
     /** Waits a limited time for the connection, and returns one line that describes the state of the mount. */
     public String awaitStatus(Duration timeout) throws InterruptedException {
-        boolean unused = serving.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = serving.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         return status();
     }
 
     /** Runs an action when the mount is connected. */
     public void onConnected(Consumer<SupernodeAddresses> action) {
-        CompletableFuture<Void> unused = addresses.thenAccept(action);
+        var _ = addresses.thenAccept(action);
     }
 
     /** See {@link DbfsFileSystem#trimBuffers}. */

@@ -78,13 +78,13 @@ public final class CallerIdentity implements ServerInterceptor {
         return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(context, call, headers, rechecked)) {
             @Override
             public void onMessage(Q message) {
-                ServiceUser unused = caller.get();
+                var _ = caller.get();
                 super.onMessage(message);
             }
 
             @Override
             public void onHalfClose() {
-                ServiceUser unused = caller.get();
+                var _ = caller.get();
                 super.onHalfClose();
             }
         };

@@ -88,7 +88,7 @@ public final class GatewayServices implements AutoCloseable {
         threads = new ThreadPoolExecutor(
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), DaemonThreads.factory("gateway"));
         threads.allowCoreThreadTimeOut(true);
-        Future<?> unused = expiry.scheduleWithFixedDelay(
+        Future<?> _ = expiry.scheduleWithFixedDelay(
                 this::deleteExpired, SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -263,7 +263,7 @@ public final class GatewayServices implements AutoCloseable {
             URLClassLoader loader = new URLClassLoader(jars(directory), ServiceJars.class.getClassLoader());
             List<FileService> services = new ArrayList<>();
             ServiceLoader.load(FileService.class, loader).forEach(services::add);
-            return services;
+            return List.copyOf(services);
         }
 
         private static URL[] jars(Path directory) {

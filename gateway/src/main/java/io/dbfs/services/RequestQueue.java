@@ -88,7 +88,7 @@ final class RequestQueue {
 
     private void schedule() {
         if (isScheduled.compareAndSet(false, true)) {
-            Future<?> unused = timer.schedule(this::check, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> _ = timer.schedule(this::check, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -68,7 +68,7 @@ final class FileSearchTest extends SearchSystem {
                     String.valueOf(Objects.requireNonNull(e.getTrailers()).get(Failures.REASON)));
         }
         paths.sort(null);
-        return paths;
+        return List.copyOf(paths);
     }
 
     private List<String> found(String user, String below) {

@@ -14,6 +14,7 @@ import io.dbfs.files.Transfer;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.client.TransferProgress;
+import io.dbfs.testing.Concurrently;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -76,7 +77,7 @@ final class GatewayQueueTest extends GatewaySystem {
         };
         try (FilesClient client =
                 new FilesClient(List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofMinutes(1))) {
-            CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> {
+            CompletableFuture<Long> sent = Concurrently.supply(() -> {
                 try {
                     return client.upload(
                                     offset -> new ByteArrayInputStream(bytes, (int) offset, bytes.length),
@@ -135,7 +136,7 @@ final class GatewayQueueTest extends GatewaySystem {
         try (FilesClient client =
                 new FilesClient(List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofSeconds(1))) {
             CompletableFuture<Void> begun = new CompletableFuture<>();
-            CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> {
+            CompletableFuture<Long> sent = Concurrently.supply(() -> {
                 try {
                     return client.upload(
                                     offset -> {

@@ -153,7 +153,7 @@ abstract class RestoreSystem extends GatewaySystem {
     List<String> describe(String path) {
         List<String> lines = new ArrayList<>(List.of(describe(at(path))));
         if (at(path).type() != InodeType.DIRECTORY) {
-            return lines;
+            return List.copyOf(lines);
         }
         DirectoryWalk walk = new DirectoryWalk(files(), at(path), 0);
         for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {

@@ -3,6 +3,7 @@ package io.dbfs.host;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.PrivateDirectory;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.daemon.process.StartProgress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,7 +51,8 @@ public final class Background {
                 .redirectError(errors.toFile());
         builder.environment().put(MARK, "1");
         Process process = builder.start();
-        CompletableFuture<Boolean> released = CompletableFuture.supplyAsync(() -> relay(process, out));
+        CompletableFuture<Boolean> released =
+                CompletableFuture.supplyAsync(() -> relay(process, out), DaemonThreads.executor("background-output"));
         try {
             boolean ready = awaitRelease(released, StartProgress.of(process.toHandle()));
             requireRunning(process, ready, errors);
@@ -106,7 +108,7 @@ public final class Background {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
-        return command;
+        return List.copyOf(command);
     }
 
     /** Prints the output of a process until it is closed, and returns whether the process is ready. */

@@ -20,7 +20,7 @@ record ObjectReads(S3Call call) {
 
     void head() {
         try (StoredObject object = StoredObject.open(call.bucket(), call.key())) {
-            Optional<ByteRange> unused = describe(object);
+            var _ = describe(object);
         }
     }
 

@@ -34,7 +34,7 @@ record ObjectWrites(S3Call call) {
         } else {
             try (StagedObject object = ObjectStaging.create(target, requireSize(body.length()), Optional.empty())) {
                 stored = body.transferTo(object::append, Optional.empty());
-                Validators unused = object.publish(stored, metadata);
+                var _ = object.publish(stored, metadata);
             }
         }
         call.reply().header("ETag", Validators.quote(stored.getEtag()));

@@ -109,11 +109,11 @@ public final class S3Endpoint implements AutoCloseable {
     private void connect() {
         try {
             GatewayFiles unusedFiles = gateway.files();
-            Future<?> unused = timer.scheduleWithFixedDelay(
+            Future<?> _ = timer.scheduleWithFixedDelay(
                     expiry::run, EXPIRY_PERIOD.toSeconds(), EXPIRY_PERIOD.toSeconds(), TimeUnit.SECONDS);
         } catch (FsException e) {
             LOG.debug("the S3 endpoint cannot connect yet: {}", e.explanation());
-            Future<?> unused = timer.schedule(this::connect, CONNECT_RETRY.toSeconds(), TimeUnit.SECONDS);
+            Future<?> _ = timer.schedule(this::connect, CONNECT_RETRY.toSeconds(), TimeUnit.SECONDS);
         }
     }
 

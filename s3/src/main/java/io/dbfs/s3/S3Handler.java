@@ -219,7 +219,7 @@ final class S3Handler extends Handler.Abstract {
             boolean isWithheld = request.header("expect").isPresent() && Request.getContentBytesRead(http) == 0;
             if (!isWithheld) {
                 try {
-                    long unused = ByteStreams.exhaust(ByteStreams.limit(request.input(), DISCARDED_BYTES_MAX));
+                    var _ = ByteStreams.exhaust(ByteStreams.limit(request.input(), DISCARDED_BYTES_MAX));
                 } catch (IOException e) {
                     LOG.debug("the body of a failed request is incomplete: {}", e.toString());
                 }

@@ -17,6 +17,7 @@ import io.dbfs.proto.RemoveDirectoryOperation;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.services.file.Removal;
 import io.dbfs.services.path.FinalLink;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,7 @@ final class EmptiedDirectoriesTest extends BucketFixture {
             String directory = round + "/";
             put(directory + "k", "");
             chmod(directory, round % 2 == 0 ? 0755 : 0750);
-            CompletableFuture<Void> deletion = CompletableFuture.runAsync(() -> delete(directory + "k"));
+            CompletableFuture<Void> deletion = Concurrently.run(() -> delete(directory + "k"));
             put(directory, "");
             deletion.join();
             assertEquals(List.of(directory), keys(directory));

@@ -175,7 +175,7 @@ final class MultipartTest extends BucketFixture {
         chmod("", 0777);
         Map<String, String> ids = Maps.toMap(List.of("b", "a/1", "a/2", "c"), this::begin);
         String id = Objects.requireNonNull(ids.get("b"));
-        CompletedPart unused = part(s3, "b", id, 1, LAST);
+        var _ = part(s3, "b", id, 1, LAST);
         assertEquals(
                 List.of("a/1", "a/2", "b", "c"),
                 s3
@@ -222,7 +222,7 @@ final class MultipartTest extends BucketFixture {
         byte[] bytes = random(600_000);
         String first = begin("d/k");
         String second = begin("other");
-        CompletedPart unused = part(s3, "other", second, 1, bytes);
+        var _ = part(s3, "other", second, 1, bytes);
         assertError("QuotaExceeded", () -> part(s3, "other", second, 2, bytes));
         assertError("QuotaExceeded", () -> part(s3, "d/k", first, 1, bytes));
         assertQuotaRefuses(bytes.length);

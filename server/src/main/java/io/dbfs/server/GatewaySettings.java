@@ -112,7 +112,7 @@ final class GatewaySettings {
     static GatewayConfig read(Path file) {
         Settings settings = SCHEMA.read(file);
         String address = settings.get(ADDRESS);
-        Optional<S3Config> unused = S3Settings.read(settings, address);
+        var _ = S3Settings.read(settings, address);
         return new GatewayConfig(
                 address,
                 settings.get(SUPERNODES),

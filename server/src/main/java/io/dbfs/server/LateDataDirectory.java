@@ -46,7 +46,7 @@ final class LateDataDirectory implements AutoCloseable {
     /** Returns a server that stands for the given one and its successor. */
     synchronized Servers.Server supervise(Servers.Server first, StartFailures.Start<Servers.Server> complete) {
         use(first);
-        CompletableFuture<Void> unused = awaited.thenRun(() -> DaemonThreads.start("await-data", () -> {
+        CompletableFuture<Void> _ = awaited.thenRun(() -> DaemonThreads.start("await-data", () -> {
             while (!closed && Polling.pause(POLL_INTERVAL)) {
                 if (isMounted() && data.toFile().getUsableSpace() >= FREE_BYTES_MIN) {
                     restart(complete);
@@ -60,7 +60,7 @@ final class LateDataDirectory implements AutoCloseable {
     private void use(Servers.Server server) {
         running = Optional.of(server);
         listeners.forEach(server.status());
-        CompletableFuture<Void> unused = server.failed().thenAccept(failed::complete);
+        CompletableFuture<Void> _ = server.failed().thenAccept(failed::complete);
     }
 
     private synchronized void listen(Consumer<String> listener) {

@@ -99,7 +99,7 @@ final class LocalCertificates implements AutoCloseable {
 
     private void schedule(Duration delay, Duration retry) {
         try {
-            Future<?> unused = timer.schedule(
+            Future<?> _ = timer.schedule(
                     () -> check(/* isNewSystem= */ false, retry), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
             LOG.trace("the system is stopping", closed);

@@ -295,8 +295,7 @@ public final class NodeSettings {
         }
         requireOneOfMembers(settings);
         requireDistinctDisks(settings);
-        Optional<S3Config> unused =
-                S3Settings.read(settings, settings.get(ADDRESS).api());
+        var _ = S3Settings.read(settings, settings.get(ADDRESS).api());
     }
 
     /** A node that is missing from its own list of members would wait forever for the cluster to form. */

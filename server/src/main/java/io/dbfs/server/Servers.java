@@ -100,7 +100,7 @@ public final class Servers {
      * @throws io.dbfs.common.DataDirectoryException if it is not empty, or if the other processes are not a majority
      */
     public static void replaceLostSupernode(Path file) throws IOException {
-        Path unused = new ServerFile(Role.SUPERNODE, file).unlocked(directory -> {
+        Path _ = new ServerFile(Role.SUPERNODE, file).unlocked(directory -> {
             SupernodeServer.replaceLost(SupernodeSettings.read(file).withDataDir(directory));
             return directory;
         });

@@ -14,7 +14,7 @@ import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URL;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -71,7 +71,8 @@ final class SupernodeWithConsoleTest {
     }
 
     private static int status(String address, TransportSecurity client) throws IOException {
-        HttpsURLConnection page = (HttpsURLConnection) new URL("https://" + address + "/").openConnection();
+        HttpsURLConnection page = (HttpsURLConnection)
+                URI.create("https://" + address + "/").toURL().openConnection();
         page.setSSLSocketFactory(client.httpServer().orElseThrow().getSocketFactory());
         // Certificates name no hosts.
         page.setHostnameVerifier((host, session) -> true);

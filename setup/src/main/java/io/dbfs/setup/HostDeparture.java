@@ -173,7 +173,7 @@ public final class HostDeparture {
         if (nodes.isEmpty() || !certificates.has(Role.NODE)) {
             return;
         }
-        boolean unused = agreed(() -> {
+        boolean _ = agreed(() -> {
             try (AdminClient admin = connect(Role.NODE)) {
                 List<ClusterNode> leaving = listed(admin, nodes);
                 leaving.forEach(node -> admin.nodes().remove(node));
@@ -203,7 +203,7 @@ public final class HostDeparture {
     /** Revokes and deletes a certificate. */
     private void revokeAndDelete(Role role, boolean isOut) throws IOException {
         if (certificates.has(role)) {
-            boolean unused = agreed(() -> {
+            boolean _ = agreed(() -> {
                 try (AdminClient admin = connect(role)) {
                     admin.certificates().leave();
                     steps.accept("revoked", "the " + role.text() + " certificate");

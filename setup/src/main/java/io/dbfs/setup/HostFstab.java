@@ -4,7 +4,6 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -34,7 +33,7 @@ final class HostFstab {
         requireRoot();
         try (FileChannel file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             // Closing the file releases the lock.
-            FileLock unused = file.lock();
+            var _ = file.lock();
             Fstab before = Fstab.read(FILE);
             Fstab after = change.apply(before);
             if (!after.equals(before)) {

@@ -5,7 +5,6 @@ import io.dbfs.host.UnitUser;
 import io.dbfs.server.encryption.LocalKey;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +32,12 @@ public record SupernodeKeyChoice(
             ServerUnit.requireVisible("--key-file", file);
         }
         if (file != null) {
-            List<byte[]> unused = new LocalKey(LocalKey.Kind.FILE, file.toString()).ensureKeys();
+            var _ = new LocalKey(LocalKey.Kind.FILE, file.toString()).ensureKeys();
             if (supernode.unit().isPresent()) {
                 UnitUser.give(file);
             }
         } else if (command != null) {
-            List<byte[]> unused = new LocalKey(LocalKey.Kind.COMMAND, command).keys();
+            var _ = new LocalKey(LocalKey.Kind.COMMAND, command).keys();
         }
     }
 }

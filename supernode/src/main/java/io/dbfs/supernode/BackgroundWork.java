@@ -17,8 +17,7 @@ final class BackgroundWork implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("supernode-background"));
 
     BackgroundWork(Runnable round) {
-        Future<?> unused =
-                thread.scheduleWithFixedDelay(() -> run(round), PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(() -> run(round), PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Catches failures, because the executor would cancel all later runs. */

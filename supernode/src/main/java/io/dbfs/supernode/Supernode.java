@@ -199,7 +199,7 @@ final class Supernode implements AutoCloseable {
     private void beginAtNewestLevel() {
         if (state.featureLevel() == FeatureLevel.FIRST
                 && state.readHere(NamesReader::namespace).getLastInode() == 0) {
-            CompletableFuture<Void> unused = state.raiseFeatureLevel(FeatureLevel.NEWEST)
+            CompletableFuture<Void> _ = state.raiseFeatureLevel(FeatureLevel.NEWEST)
                     .handle((level, failure) -> {
                         if (failure != null) {
                             LOG.warn(

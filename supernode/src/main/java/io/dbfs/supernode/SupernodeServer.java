@@ -376,7 +376,7 @@ public final class SupernodeServer implements AutoCloseable {
             resources.add(worker).start(supernode::addresses);
             resources.measure(worker::describe);
         });
-        CompletableFuture<Void> unused = supernode.removed().thenRun(() -> {
+        CompletableFuture<Void> _ = supernode.removed().thenRun(() -> {
             backups.ifPresent(BackupWorker::close);
             index.close();
             supernode.usage().close();

@@ -308,7 +308,7 @@ class ExportedNamesTest {
     @Test
     void leasesOutsideOfTheExportAreNotRecalled() {
         export(ExportRules.newBuilder());
-        LeaseHolder unused = lease(outside);
+        var _ = lease(outside);
         assertEquals(Errno.ESTALE.code(), lookup(outside, "x").getRefusal().getErrno());
         assertFalse(system.state.recalls().isRecalling());
     }
@@ -335,8 +335,7 @@ class ExportedNamesTest {
     /** Ships its journal, and returns its leases. */
     private void end(LeaseHolder holder) {
         JournalBatch all = holder.journal().batch(holder.journal().length()).message();
-        JournalReply unused =
-                apply(LeaseCommand.newBuilder().setBatch(all.toBuilder().setLast(true)));
+        var _ = apply(LeaseCommand.newBuilder().setBatch(all.toBuilder().setLast(true)));
     }
 
     private JournalReply apply(LeaseCommand.Builder command) {

@@ -147,7 +147,7 @@ final class SupernodeClient implements AutoCloseable {
         do {
             RegistryBlockingStub supernode = RegistryGrpc.newBlockingStub(channels.control(addresses.get(0)))
                     .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            NodeReportReply unused = supernode.reportNode(report("local", "u", 1 << 20));
+            var _ = supernode.reportNode(report("local", "u", 1 << 20));
             status = supernode.getStatus(GetStatusRequest.getDefaultInstance());
             if (expected.test(status)) {
                 return status;

@@ -103,7 +103,7 @@ final class SupernodeGrowthIT {
                 client.createInCluster(client.openSession(), 1, "f");
                 add(client, b);
                 await(client, votes -> votes.equals(Map.of(first.address(), true, b, false)));
-                PromoteSupernodeReply unused = promoteUntil(b, Errno.EBUSY.code());
+                var _ = promoteUntil(b, Errno.EBUSY.code());
 
                 first.close();
                 PromoteSupernodeReply reply = promoteUntil(b, 0);

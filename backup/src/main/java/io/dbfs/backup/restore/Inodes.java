@@ -89,7 +89,7 @@ record Inodes(FileSystem files) {
     }
 
     void change(InodeId inode, AttributeChange change) {
-        Attributes unused = files.setAttributes(Caller.ROOT, inode, Optional.empty(), change);
+        var _ = files.setAttributes(Caller.ROOT, inode, Optional.empty(), change);
     }
 
     void setTimes(InodeId inode, long nanos) {

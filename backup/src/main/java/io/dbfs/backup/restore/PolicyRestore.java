@@ -74,7 +74,7 @@ final class PolicyRestore {
         ReplicaCountAdmin.Change change = new ReplicaCountAdmin.Change(
                 storage.build(), hasDiskClasses ? ClassParts.PARTS_ALL : ClassParts.PART_REPLICAS);
         if (!policy.directory()) {
-            List<Long> batch = pendingFiles.computeIfAbsent(change, unused -> new ArrayList<>());
+            List<Long> batch = pendingFiles.computeIfAbsent(change, _ -> new ArrayList<>());
             batch.add(inode.value());
             if (batch.size() == BATCH) {
                 flush();
@@ -85,7 +85,7 @@ final class PolicyRestore {
         inodes.sync(inode);
         admin.replicaCounts().set(Inode.newBuilder().setId(inode.value()).build(), change);
         try {
-            long unused = admin.policies().set(inode.value(), policy.mirrored());
+            var _ = admin.policies().set(inode.value(), policy.mirrored());
         } catch (FsException refused) {
             if (refused.errno() != Errno.EBUSY) {
                 throw refused;

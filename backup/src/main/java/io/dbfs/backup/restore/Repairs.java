@@ -52,7 +52,7 @@ final class Repairs {
         Optional<String> first = node.links() > 1 ? linked.get(node.inode()) : Optional.empty();
         if (first.isPresent()) {
             InodeId inode = InodeId.of(Long.parseLong(first.get()));
-            FileSystem.Entry unused = files.link(Caller.ROOT, inode, parent.inode(), name);
+            var _ = files.link(Caller.ROOT, inode, parent.inode(), name);
             files.forget(inode, 1);
         } else {
             InodeId created = create(parent.inode(), name, node);

@@ -106,8 +106,7 @@ final class RestoreView extends ForwardingFileSystem {
     /** The kernel serializes the writes of a file, so the size cannot change between the two calls. */
     private void extend(Caller caller, InodeId inode, long size) {
         if (getAttributes(caller, inode, Optional.empty()).sizeBytes() < size) {
-            Attributes unused =
-                    super.setAttributes(caller, inode, Optional.empty(), AttributeChange.NONE.withSizeBytes(size));
+            var _ = super.setAttributes(caller, inode, Optional.empty(), AttributeChange.NONE.withSizeBytes(size));
         }
     }
 
@@ -173,7 +172,7 @@ final class RestoreView extends ForwardingFileSystem {
     }
 
     private void change(Runnable call) {
-        boolean unused = changeAndGet(() -> {
+        boolean _ = changeAndGet(() -> {
             call.run();
             return true;
         });

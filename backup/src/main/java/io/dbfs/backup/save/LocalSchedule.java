@@ -36,7 +36,7 @@ public final class LocalSchedule implements AutoCloseable {
     public LocalSchedule(String supernode, TransportSecurity security) {
         this.supernode = supernode;
         this.security = security;
-        Future<?> unused = timer.scheduleWithFixedDelay(this::check, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ = timer.scheduleWithFixedDelay(this::check, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
     private void check() {

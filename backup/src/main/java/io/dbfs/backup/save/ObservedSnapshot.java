@@ -115,7 +115,7 @@ final class ObservedSnapshot extends ForwardingFileSystem {
 
     @Override
     public void readDirectory(Caller caller, InodeId directory, HandleId handle, long cookie, DirectorySink sink) {
-        DirectorySink unused = observe(directory, () -> {
+        DirectorySink _ = observe(directory, () -> {
             super.readDirectory(caller, directory, handle, cookie, sink);
             return sink;
         });

@@ -38,8 +38,7 @@ final class RunLease implements AutoCloseable {
         this.targets = targets;
         this.begun = begun;
         this.cancellation = cancellation;
-        Future<?> unused =
-                timer.scheduleWithFixedDelay(this::renew, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ = timer.scheduleWithFixedDelay(this::renew, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
     long id() {

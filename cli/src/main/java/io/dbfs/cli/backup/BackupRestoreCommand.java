@@ -92,7 +92,7 @@ final class BackupRestoreCommand extends BaseCommand {
             }
             restored = settingsOnly ? job.runForSettings() : job.run(system.supernodes());
         }
-        output.print(restored, (unused, out) -> {
+        output.print(restored, (_, out) -> {
             out.println("restored " + (settingsOnly ? "the settings of " : "") + Quoting.name(restored.path())
                     + " from content backup " + restored.id() + " of " + restored.time());
             out.println("files: " + restored.files() + ", size: " + Quantities.describeBytes(restored.bytes())

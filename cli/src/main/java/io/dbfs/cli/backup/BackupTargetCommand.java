@@ -136,7 +136,7 @@ public final class BackupTargetCommand extends BaseCommand {
     void list(@Mixin SystemOptions system, @Mixin Output.Document output) {
         List<BackupTargetView> targets = BackupTargetView.of(
                 system.admin().statusFromLeader(), InstantSource.system().instant());
-        output.print(targets, (unused, out) -> {
+        output.print(targets, (_, out) -> {
             targets.forEach(this::print);
             if (targets.isEmpty()) {
                 out.println("File contents have no backup. See: " + Launcher.command() + " backup target add --help");

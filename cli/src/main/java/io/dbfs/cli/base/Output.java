@@ -21,12 +21,12 @@ public abstract class Output {
 
     /** Prints a result whose text is a table, or anything else that ends with a newline. */
     public final void print(Object result, Object text) {
-        print(result, (unused, out) -> out.print(text));
+        print(result, (_, out) -> out.print(text));
     }
 
     /** Prints a result whose text needs a final newline. */
     public final void println(Object result, Object text) {
-        print(result, (unused, out) -> out.println(text));
+        print(result, (_, out) -> out.println(text));
     }
 
     /** Prints a result, whose text is only produced if it is needed. */

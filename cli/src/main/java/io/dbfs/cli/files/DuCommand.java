@@ -60,7 +60,7 @@ final class DuCommand extends BaseCommand {
             throw ArgumentChecks.invalid("--depth", depth, "at least 0");
         }
         List<UsageRow> rows = system.admin().usage(path, depth, scan, progress());
-        output.print(rows, (unused, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
+        output.print(rows, (_, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
     }
 
     /** Returns the size in bytes, a tab and the path of each row, as {@code du -0b} does. */

@@ -31,11 +31,16 @@ public final class Logs {
     private static final java.util.logging.Logger CHANNELS =
             java.util.logging.Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 
+    /** It recommends an incubating module of the JDK, which the search index does not need. */
+    private static final java.util.logging.Logger VECTORIZATION =
+            java.util.logging.Logger.getLogger("org.apache.lucene.internal.vectorization");
+
     private Logs() {}
 
-    /** Silences library messages that the commands report themselves. */
+    /** Silences library messages that the commands report themselves, or that do not apply to DBFS. */
     public static void quietLibraries() {
         CHANNELS.setLevel(java.util.logging.Level.SEVERE);
+        VECTORIZATION.setLevel(java.util.logging.Level.SEVERE);
     }
 
     /** Configures a short-lived command to log warnings to the console, or everything with --verbose. */

@@ -38,8 +38,7 @@ final class HostKeeperCommand extends BaseCommand {
         Logs.ofServer(verbose(), LogFormat.TEXT);
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-            Future<?> unused =
-                    timer.scheduleWithFixedDelay(keeper::expire, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+            Future<?> _ = timer.scheduleWithFixedDelay(keeper::expire, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
             lifetime.add("timer", timer::shutdownNow);
             lifetime.add("host keeper", keeper::awaitDispensable);
             out().println("host-keeper: listening on " + socket);

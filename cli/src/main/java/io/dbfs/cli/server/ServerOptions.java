@@ -49,7 +49,7 @@ final class ServerOptions {
                 SystemdNotifier.ready(status);
                 Background.released();
             });
-            CompletableFuture<Void> unused = server.failed().thenRun(lifetime::requestShutdown);
+            CompletableFuture<Void> _ = server.failed().thenRun(lifetime::requestShutdown);
             lifetime.awaitEnd();
             String failure = server.failed().getNow("");
             if (!failure.isEmpty()) {

@@ -164,7 +164,7 @@ final class MountCommand extends BaseCommand {
         try {
             if (flags.daemon()) {
                 prepare(plan, out);
-                long unused = Background.start(MountFlags.foregroundArguments(spec()), errors(plan), out);
+                var _ = Background.start(MountFlags.foregroundArguments(spec()), errors(plan), out);
             } else if (keeper.inherits() || !isNeedlessSuccessor(plan)) {
                 serve(plan, keeper, out);
             }

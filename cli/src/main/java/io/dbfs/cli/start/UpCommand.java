@@ -5,14 +5,12 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.log.Logs;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.daemon.KeeperLink;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
-import io.dbfs.daemon.WaitingMount;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
@@ -111,7 +109,7 @@ final class UpCommand extends BaseCommand {
         try {
             if (flags.daemon()) {
                 MountService.prepare(plan(NOT_YET_KNOWN), out);
-                long unused = Background.start(MountFlags.foregroundArguments(spec()), data.resolve(ERRORS), out);
+                var _ = Background.start(MountFlags.foregroundArguments(spec()), data.resolve(ERRORS), out);
             } else {
                 serve(data, console, s3, out);
             }
@@ -145,9 +143,9 @@ final class UpCommand extends BaseCommand {
             system.describe(metrics);
             MountService service = new MountService(plan, run, lifetime, metrics, keeper);
             if (inherited.isPresent()) {
-                WaitingMount unused = service.takeOverWithServers(inherited.getAsInt(), system.mountSecurity());
+                var _ = service.takeOverWithServers(inherited.getAsInt(), system.mountSecurity());
             } else {
-                SupernodeAddresses unused = service.start(system.mountSecurity());
+                var _ = service.start(system.mountSecurity());
             }
             system.awaitCertificates();
             lifetime.add("encryption reports", system.report(storage));

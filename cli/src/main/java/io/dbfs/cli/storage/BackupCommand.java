@@ -104,7 +104,7 @@ final class BackupCommand extends BaseCommand {
         List<SupernodeStatus> supernodes = system.admin().status().getSupernodesList();
         output.print(
                 supernodes.stream().map(ScheduledBackupText::json).toList(),
-                (unused, out) -> ScheduledBackupText.print(supernodes, out));
+                (_, out) -> ScheduledBackupText.print(supernodes, out));
     }
 
     @Command(

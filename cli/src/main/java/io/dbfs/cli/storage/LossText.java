@@ -26,6 +26,6 @@ public final class LossText {
         if (report.lostFiles().size() > FILES_SHOWN) {
             lines.add("    ... (for the full list: dbfs whatif --json)");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

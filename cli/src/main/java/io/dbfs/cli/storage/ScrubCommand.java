@@ -62,7 +62,7 @@ final class ScrubCommand extends BaseCommand {
         }
         FileChunks file = system.admin().replicas().chunks(named);
         List<CopyCheck> checks = system.admin().replicas().verify(file);
-        output.print(checks, (unused, out) -> print(named, file, checks, out));
+        output.print(checks, (_, out) -> print(named, file, checks, out));
         requireGood(named, file, checks);
     }
 

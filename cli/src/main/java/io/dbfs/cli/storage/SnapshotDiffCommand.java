@@ -90,7 +90,7 @@ final class SnapshotDiffCommand extends BaseCommand implements PathOperands.Sour
                 .thenComparing(SnapshotDifference::getKind));
         output.print(
                 output.isJson() ? batch.stream().map(SnapshotDiffCommand::json).toList() : List.of(),
-                (unused, out) -> batch.forEach(difference -> out.println(text(difference))));
+                (_, out) -> batch.forEach(difference -> out.println(text(difference))));
         batch.clear();
     }
 

@@ -51,7 +51,7 @@ final class ReplicaOrder {
                 .sorted(Comparator.comparing(Rank::avoided)
                         .thenComparing(rank -> slow.contains(rank.replica().node()))
                         .thenComparing(Rank::remote)
-                        .thenComparing(Rank::outstanding))
+                        .thenComparingInt(Rank::outstanding))
                 .map(Rank::replica)
                 .toList();
     }

@@ -164,7 +164,7 @@ final class ReplicatedRead {
                 return false;
             }
         }
-        boolean unused = readNext();
+        var _ = readNext();
         return true;
     }
 

@@ -145,7 +145,7 @@ public final class WireChunkTransport implements ChunkTransport {
         if (chunk.replicas().size() > 1 && !read.result().isDone()) {
             hedge(read, length, options.sharesReads() && !chunk.layout().isEncoded());
         }
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 read.result().thenRun(() -> latencies.took(length, nanoClock.getAsLong() - startNanos));
         return read;
     }
@@ -166,12 +166,12 @@ public final class WireChunkTransport implements ChunkTransport {
                     if (shares) {
                         late.add(read);
                     }
-                    ScheduledFuture<?> unused =
+                    ScheduledFuture<?> _ =
                             timer.schedule(() -> hedgeNow(read), slowNanos - lateNanos, TimeUnit.NANOSECONDS);
                 },
                 lateNanos,
                 TimeUnit.NANOSECONDS);
-        CompletableFuture<Void> unused = read.result().whenComplete((ignored, failure) -> second.cancel(false));
+        CompletableFuture<Void> _ = read.result().whenComplete((ignored, failure) -> second.cancel(false));
     }
 
     private void hedgeNow(ReplicatedRead read) {

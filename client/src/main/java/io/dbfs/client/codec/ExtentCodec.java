@@ -126,15 +126,16 @@ final class ExtentCodec {
         io.dbfs.proto.Extent.Builder translated =
                 io.dbfs.proto.Extent.newBuilder().setOffset(extent.offset()).setLength((int) extent.length());
         ExtentSource source = extent.source();
-        if (source instanceof ExtentSource.Inline inline) {
-            translated.setInline(
-                    UnsafeByteOperations.unsafeWrap(inline.bytes().slice(inline.from(), (int) extent.length())));
-        } else if (source instanceof ExtentSource.Stored stored) {
-            translated.setChunk(slice(stored.chunk().chunk(), stored.from()));
-        } else if (source instanceof ExtentSource.Hole) {
-            translated.setHole(true);
-        } else {
-            throw new IllegalArgumentException("extent to commit: " + extent + " (expected: bytes, a chunk or a hole)");
+        switch (source) {
+            case ExtentSource.Inline inline ->
+                translated.setInline(
+                        UnsafeByteOperations.unsafeWrap(inline.bytes().slice(inline.from(), (int) extent.length())));
+            case ExtentSource.Stored stored ->
+                translated.setChunk(slice(stored.chunk().chunk(), stored.from()));
+            case ExtentSource.Hole _ -> translated.setHole(true);
+            default ->
+                throw new IllegalArgumentException(
+                        "extent to commit: " + extent + " (expected: bytes, a chunk or a hole)");
         }
         return translated.build();
     }

@@ -45,91 +45,100 @@ public final class NameCommandCodec {
             NameOperation.Builder operation, Caller caller, NameCommand.OfEntry command) {
         long parent = command.entry().parent().value();
         ByteString name = bytes(command.entry().name());
-        if (command instanceof NameCommand.Create create) {
-            return operation.setCreate(CreateOperation.newBuilder()
-                    .setParent(parent)
-                    .setName(name)
-                    .setType(InodeCodec.toProto(create.type()))
-                    .setMode(create.mode())
-                    .setUmask(caller.umask())
-                    .setDevice(create.device())
-                    .setSymlinkTarget(ByteString.copyFrom(create.symlinkTarget()))
-                    .setHomeCluster(create.home() == null ? 0 : create.home().value())
-                    .setPolicySource(
-                            create.policySource() == null
-                                    ? 0
-                                    : create.policySource().value())
-                    .setExclusive(create.exclusive()));
-        } else if (command instanceof NameCommand.Link link) {
-            return operation.setLink(LinkOperation.newBuilder()
-                    .setInode(link.inode().value())
-                    .setParent(parent)
-                    .setName(name));
-        } else if (command instanceof NameCommand.Unlink unlink) {
-            return operation.setUnlink(UnlinkOperation.newBuilder()
-                    .setParent(parent)
-                    .setName(name)
-                    .setExpectedInode(
-                            unlink.expected() == null ? 0 : unlink.expected().value()));
-        } else if (command instanceof NameCommand.RemoveDirectory removal) {
-            return operation.setRemoveDirectory(RemoveDirectoryOperation.newBuilder()
-                    .setParent(parent)
-                    .setName(name)
-                    .setOnlyPlain(removal.onlyPlain()));
-        } else if (command instanceof NameCommand.Rename rename) {
-            return operation.setRename(RenameOperation.newBuilder()
-                    .setParent(rename.from().parent().value())
-                    .setName(bytes(rename.from().name()))
-                    .setNewParent(parent)
-                    .setNewName(name)
-                    .setNoReplace(rename.mode().keepsTarget())
-                    .setExchange(rename.mode() == RenameMode.EXCHANGE)
-                    .setWhiteout(rename.mode().leavesWhiteout())
-                    .setExpectedTarget(
-                            rename.expected() == null ? 0 : rename.expected().value()));
-        }
-        throw new IllegalArgumentException("no message for " + command);
+        return switch (command) {
+            case NameCommand.Create create ->
+                operation.setCreate(CreateOperation.newBuilder()
+                        .setParent(parent)
+                        .setName(name)
+                        .setType(InodeCodec.toProto(create.type()))
+                        .setMode(create.mode())
+                        .setUmask(caller.umask())
+                        .setDevice(create.device())
+                        .setSymlinkTarget(ByteString.copyFrom(create.symlinkTarget()))
+                        .setHomeCluster(
+                                create.home() == null ? 0 : create.home().value())
+                        .setPolicySource(
+                                create.policySource() == null
+                                        ? 0
+                                        : create.policySource().value())
+                        .setExclusive(create.exclusive()));
+            case NameCommand.Link link ->
+                operation.setLink(LinkOperation.newBuilder()
+                        .setInode(link.inode().value())
+                        .setParent(parent)
+                        .setName(name));
+            case NameCommand.Unlink unlink ->
+                operation.setUnlink(UnlinkOperation.newBuilder()
+                        .setParent(parent)
+                        .setName(name)
+                        .setExpectedInode(
+                                unlink.expected() == null
+                                        ? 0
+                                        : unlink.expected().value()));
+            case NameCommand.RemoveDirectory removal ->
+                operation.setRemoveDirectory(RemoveDirectoryOperation.newBuilder()
+                        .setParent(parent)
+                        .setName(name)
+                        .setOnlyPlain(removal.onlyPlain()));
+            case NameCommand.Rename rename ->
+                operation.setRename(RenameOperation.newBuilder()
+                        .setParent(rename.from().parent().value())
+                        .setName(bytes(rename.from().name()))
+                        .setNewParent(parent)
+                        .setNewName(name)
+                        .setNoReplace(rename.mode().keepsTarget())
+                        .setExchange(rename.mode() == RenameMode.EXCHANGE)
+                        .setWhiteout(rename.mode().leavesWhiteout())
+                        .setExpectedTarget(
+                                rename.expected() == null
+                                        ? 0
+                                        : rename.expected().value()));
+        };
     }
 
     private static NameOperation.Builder setInodes(
             NameOperation.Builder operation, Caller caller, NameCommand.OfInodes command) {
-        if (command instanceof NameCommand.CreateUnnamed create) {
-            CreateUnnamedOperation.Builder unnamed = CreateUnnamedOperation.newBuilder();
-            PolicyCodec.disks(create.policy()).ifPresent(unnamed::setDisks);
-            PolicyCodec.erasure(create.policy()).ifPresent(unnamed::setErasure);
-            return operation.setCreateUnnamed(unnamed.setParent(create.parent().value())
-                    .setMode(create.mode())
-                    .setUmask(caller.umask())
-                    .setStaysUnnamed(create.staysUnnamed())
-                    .setReplicas(create.policy().replicas())
-                    .setHomeCluster(create.home() == null ? 0 : create.home().value()));
-        } else if (command instanceof NameCommand.SetIdentity set) {
-            return operation.setSetIdentity(toProto(set));
-        } else if (command instanceof NameCommand.SetXattr set) {
-            return operation.setSetXattr(SetXattrOperation.newBuilder()
-                    .setInode(set.inode().value())
-                    .setName(ByteString.copyFrom(set.name()))
-                    .setValue(ByteString.copyFrom(set.value()))
-                    .setMustCreate(set.mode() == XattrMode.CREATE)
-                    .setMustReplace(set.mode() == XattrMode.REPLACE));
-        } else if (command instanceof NameCommand.RemoveXattr remove) {
-            return operation.setRemoveXattr(RemoveXattrOperation.newBuilder()
-                    .setInode(remove.inode().value())
-                    .setName(ByteString.copyFrom(remove.name())));
-        } else if (command instanceof NameCommand.TouchInodes touch) {
-            TouchInodesOperation.Builder accesses = TouchInodesOperation.newBuilder();
-            touch.accesses()
-                    .forEach(access -> accesses.addAccessesBuilder()
-                            .setInode(access.inode().value())
-                            .setAtimeNanos(access.atimeNanos()));
-            return operation.setTouch(accesses);
-        } else if (command instanceof NameCommand.ReleaseOrphans release) {
-            ReleaseOrphansOperation.Builder orphans =
-                    ReleaseOrphansOperation.newBuilder().setSession(release.session());
-            release.inodes().forEach(inode -> orphans.addInodes(inode.value()));
-            return operation.setReleaseOrphans(orphans);
-        }
-        throw new IllegalArgumentException("no message for " + command);
+        return switch (command) {
+            case NameCommand.CreateUnnamed create -> {
+                CreateUnnamedOperation.Builder unnamed = CreateUnnamedOperation.newBuilder();
+                PolicyCodec.disks(create.policy()).ifPresent(unnamed::setDisks);
+                PolicyCodec.erasure(create.policy()).ifPresent(unnamed::setErasure);
+                yield operation.setCreateUnnamed(unnamed.setParent(
+                                create.parent().value())
+                        .setMode(create.mode())
+                        .setUmask(caller.umask())
+                        .setStaysUnnamed(create.staysUnnamed())
+                        .setReplicas(create.policy().replicas())
+                        .setHomeCluster(
+                                create.home() == null ? 0 : create.home().value()));
+            }
+            case NameCommand.SetIdentity set -> operation.setSetIdentity(toProto(set));
+            case NameCommand.SetXattr set ->
+                operation.setSetXattr(SetXattrOperation.newBuilder()
+                        .setInode(set.inode().value())
+                        .setName(ByteString.copyFrom(set.name()))
+                        .setValue(ByteString.copyFrom(set.value()))
+                        .setMustCreate(set.mode() == XattrMode.CREATE)
+                        .setMustReplace(set.mode() == XattrMode.REPLACE));
+            case NameCommand.RemoveXattr remove ->
+                operation.setRemoveXattr(RemoveXattrOperation.newBuilder()
+                        .setInode(remove.inode().value())
+                        .setName(ByteString.copyFrom(remove.name())));
+            case NameCommand.TouchInodes touch -> {
+                TouchInodesOperation.Builder accesses = TouchInodesOperation.newBuilder();
+                touch.accesses()
+                        .forEach(access -> accesses.addAccessesBuilder()
+                                .setInode(access.inode().value())
+                                .setAtimeNanos(access.atimeNanos()));
+                yield operation.setTouch(accesses);
+            }
+            case NameCommand.ReleaseOrphans release -> {
+                ReleaseOrphansOperation.Builder orphans =
+                        ReleaseOrphansOperation.newBuilder().setSession(release.session());
+                release.inodes().forEach(inode -> orphans.addInodes(inode.value()));
+                yield operation.setReleaseOrphans(orphans);
+            }
+        };
     }
 
     private static SetIdentityOperation toProto(NameCommand.SetIdentity change) {

@@ -62,7 +62,7 @@ public final class ChangeReader {
     public void apply(Invalidations reply, Runnable acknowledge) {
         CompletableFuture<Void> applied = apply(reply);
         if (applied != null) {
-            CompletableFuture<Void> unused = applied.whenComplete((done, failure) -> {
+            CompletableFuture<Void> _ = applied.whenComplete((done, failure) -> {
                 applied(reply.number());
                 acknowledge.run();
             });

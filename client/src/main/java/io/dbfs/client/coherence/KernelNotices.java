@@ -149,6 +149,7 @@ public final class KernelNotices {
                 cache -> cache.invalidatePermissions(inode));
     }
 
+    @SuppressWarnings("ReferenceEquality") // Futures are compared by identity.
     private CompletableFuture<Void> invalidate(
             InodeId inode, UnaryOperator<CompletableFuture<Void>> covering, Consumer<KernelCache> notice) {
         if (!isAttached()) {
@@ -157,7 +158,7 @@ public final class KernelNotices {
         CompletableFuture<Void> own = new CompletableFuture<>();
         CompletableFuture<Void> awaited = covering.apply(own);
         if (awaited == own) {
-            CompletableFuture<Void> unused = submit(Runnable::run, inode, ATTRIBUTES_DELAY_MAX, notice)
+            CompletableFuture<Void> _ = submit(Runnable::run, inode, ATTRIBUTES_DELAY_MAX, notice)
                     .whenComplete((done, failure) -> own.complete(null));
         }
         return awaited;
@@ -185,7 +186,7 @@ public final class KernelNotices {
         }
         KernelInode known = track(inode);
         known.pagesChanged(timer.nowNanos()).ifPresent(delay -> {
-            CompletableFuture<Void> unused = (delay.isZero() ? DONE : timer.after(delay))
+            CompletableFuture<Void> _ = (delay.isZero() ? DONE : timer.after(delay))
                     .thenCompose(due -> submit(thread, inode, ProtectedReplies.PROTECTION_MAX, cache -> {
                         if (known.hasStalePages()) {
                             dropPages(cache, inode, Span.ALL);
@@ -231,7 +232,7 @@ public final class KernelNotices {
     public void dropNow(InodeId inode) {
         KernelCache cache = kernel;
         if (cache != null) {
-            boolean unused = gate.trySend(inode, /* overdue= */ true, () -> dropPages(cache, inode, Span.ALL));
+            boolean _ = gate.trySend(inode, /* overdue= */ true, () -> dropPages(cache, inode, Span.ALL));
             gate.awaitEarlierNotices(inode);
         }
     }
@@ -278,8 +279,7 @@ public final class KernelNotices {
         if (gate.isOpen(inode) || timer.nowNanos() - deadlineNanos >= 0) {
             open.complete(null);
         } else {
-            CompletableFuture<Void> unused =
-                    timer.after(RETRY).thenRun(() -> completeWhenOpen(open, inode, deadlineNanos));
+            CompletableFuture<Void> _ = timer.after(RETRY).thenRun(() -> completeWhenOpen(open, inode, deadlineNanos));
         }
     }
 

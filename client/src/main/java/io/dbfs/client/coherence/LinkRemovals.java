@@ -42,7 +42,7 @@ public final class LinkRemovals {
         try {
             return command.get();
         } finally {
-            CompletableFuture<Void> unused = timer.after(removal.reply().thread() == 0 ? UNOBSERVED_WAIT : WAIT_MAX)
+            CompletableFuture<Void> _ = timer.after(removal.reply().thread() == 0 ? UNOBSERVED_WAIT : WAIT_MAX)
                     .thenRun(() -> removals.remove(inode, removal));
         }
     }

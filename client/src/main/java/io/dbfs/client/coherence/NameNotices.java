@@ -90,13 +90,13 @@ public final class NameNotices {
 
     /** Expires a name whose inode has changed, for kernels that would otherwise use old attributes. */
     public void expire(InodeId parent, Name name) {
-        CompletableFuture<Void> unused = send(thread, cache -> cache.expireEntry(parent, name));
+        CompletableFuture<Void> _ = send(thread, cache -> cache.expireEntry(parent, name));
     }
 
     /** As {@link #expire}. Completes when the kernel has done so, or has no names of the directory left from before. */
     public CompletableFuture<Void> expired(InodeId parent, Name name) {
         CompletableFuture<Void> expired = new CompletableFuture<>();
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 send(thread, cache -> cache.expireEntry(parent, name)).thenRun(() -> expired.complete(null));
         if (hasExpired(parent)) {
             return DONE;
@@ -118,7 +118,7 @@ public final class NameNotices {
         if (locked && kernelNames.leftNanos(parent) == 0) {
             return DONE;
         }
-        CompletableFuture<Void> unused = after(BLOCKED_AFTER.toNanos()).thenRun(() -> {
+        CompletableFuture<Void> _ = after(BLOCKED_AFTER.toNanos()).thenRun(() -> {
             if (!dropped.isDone()) {
                 escalate(parent, name, dropped);
             }
@@ -153,7 +153,7 @@ public final class NameNotices {
     }
 
     private void drop(Executor executor, InodeId parent, Name name, CompletableFuture<Void> dropped) {
-        CompletableFuture<Void> unused = send(executor, cache -> cache.invalidateEntry(parent, name))
+        CompletableFuture<Void> _ = send(executor, cache -> cache.invalidateEntry(parent, name))
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         dropped(parent, name, dropped);
@@ -172,7 +172,7 @@ public final class NameNotices {
 
     /** Completes when all names of the directory that the kernel has cached are expired. */
     private void completeWhenExpired(InodeId directory, CompletableFuture<Void> dropped) {
-        CompletableFuture<Void> unused = after(kernelNames.leftNanos(directory)).thenRun(() -> dropped.complete(null));
+        CompletableFuture<Void> _ = after(kernelNames.leftNanos(directory)).thenRun(() -> dropped.complete(null));
     }
 
     private static CompletableFuture<Void> after(long nanos) {

@@ -72,7 +72,7 @@ public final class NoticeGate {
 
     /** As {@link #hold}, called before the short reply to the repeated read. */
     public void answering(InodeId inode, boolean shrinks) {
-        long unused = extend(inode, pause -> {
+        long _ = extend(inode, pause -> {
             pause.shrinks |= shrinks;
             Answer earlier = pause.answer;
             pause.answer = new Answer(
@@ -124,7 +124,7 @@ public final class NoticeGate {
             pause.replies.reportSize(currentReply.get(), grows, timer.nowNanos());
         };
         if (grows) {
-            long unused = extend(inode, report);
+            var _ = extend(inode, report);
             awaitEarlierNotices(inode);
         } else {
             update(inode, report);
@@ -141,7 +141,7 @@ public final class NoticeGate {
     }
 
     void reportingPermissions(InodeId inode) {
-        long unused = extend(inode, pause -> protect(pause, Kind.PERMISSIONS));
+        long _ = extend(inode, pause -> protect(pause, Kind.PERMISSIONS));
     }
 
     /** Whether notices about the inode may be sent. */
@@ -197,7 +197,7 @@ public final class NoticeGate {
     }
 
     private void expireLater(InodeId inode, long id) {
-        CompletableFuture<Void> unused = timer.after(EXPIRY_PERIOD).thenRun(() -> {
+        CompletableFuture<Void> _ = timer.after(EXPIRY_PERIOD).thenRun(() -> {
             if (pause(inode) == id && !isOpen(inode)) {
                 expireLater(inode, id);
             }

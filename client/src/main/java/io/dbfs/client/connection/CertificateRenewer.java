@@ -71,7 +71,7 @@ public final class CertificateRenewer implements AutoCloseable {
                 new CertificateRenewal(host, role, supernodes, system, TIMEOUT),
                 new Channels(host.open(role).alwaysEncrypted().withSystem(system)));
         long period = (role == Role.MOUNT ? PERIOD : SERVER_PERIOD).toSeconds();
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
                 keeper.timer.scheduleWithFixedDelay(keeper::checkQuietly, period, period, TimeUnit.SECONDS);
         return keeper;
     }
@@ -105,7 +105,7 @@ public final class CertificateRenewer implements AutoCloseable {
     void check() throws IOException {
         renewal.ensureValid();
         // A renewal that fails must not delay revocations.
-        List<String> unused = renewal.updateTrust(supernode);
+        var _ = renewal.updateTrust(supernode);
         Credentials current = renewal.load();
         if (renewal.isDue(current) && (!isQuiet() || Certificates.isProvisional(current.certificate()))) {
             renewal.renew();

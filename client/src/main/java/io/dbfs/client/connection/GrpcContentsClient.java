@@ -195,7 +195,7 @@ final class GrpcContentsClient implements ContentsClient {
 
     @Override
     public void rewrite(RewrittenChunks chunks) {
-        Object unused = capabilities.with(
+        Object _ = capabilities.with(
                 () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, policy, rights)));
     }
 

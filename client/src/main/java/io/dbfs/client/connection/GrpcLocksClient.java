@@ -65,7 +65,7 @@ final class GrpcLocksClient implements LocksClient {
                 LockCommand cancel =
                         new LockCommand.CancelWait(inode, earlier.get().ticket());
                 try {
-                    LockOutcome unused = send(
+                    var _ = send(
                             new LockRequest(
                                     request.holder(), earlier.get().lease().number(), cancel),
                             rights);

@@ -4,7 +4,6 @@ import io.dbfs.client.codec.NameCalls;
 import io.dbfs.client.codec.SessionCalls;
 import io.dbfs.client.model.MountIdentity;
 import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
@@ -94,7 +93,7 @@ public final class Session implements AutoCloseable {
         if (inherited.isPresent()) {
             addresses.learn(lease.supernodes());
             // No orphan is released yet, because the handles of the previous daemon are still unknown.
-            List<InodeId> unused = renewLease();
+            var _ = renewLease();
         }
         record();
         addresses.listen(current -> record());
@@ -232,8 +231,7 @@ public final class Session implements AutoCloseable {
             batch.removeIf(inode -> !holder.tryRelease(inode));
             if (!batch.isEmpty()) {
                 // If a release is lost, the supernode lists the inode again.
-                NameOutcome unused =
-                        supernode.call(NameCalls.executeIdempotent(new NameCommand.ReleaseOrphans(id, batch)));
+                var _ = supernode.call(NameCalls.executeIdempotent(new NameCommand.ReleaseOrphans(id, batch)));
             }
             batch.clear();
         }
@@ -244,7 +242,7 @@ public final class Session implements AutoCloseable {
     public void close() {
         closed = true;
         try {
-            Object unused = supernode.call(SessionCalls.close(id), CLOSE_TIMEOUT);
+            var _ = supernode.call(SessionCalls.close(id), CLOSE_TIMEOUT);
         } catch (FsException e) {
             LOG.warn("the supernode is not responding; session {} will time out: {}", id, e.getMessage());
         }

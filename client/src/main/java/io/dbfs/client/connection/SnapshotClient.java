@@ -12,7 +12,6 @@ import io.dbfs.common.security.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -74,7 +73,7 @@ public final class SnapshotClient {
                 throw refused;
             }
             // This fails with ESTALE if the snapshot was deleted.
-            Optional<Identity> unused = supernode.call(SnapshotCalls.inode(epoch, InodeId.ROOT));
+            var _ = supernode.call(SnapshotCalls.inode(epoch, InodeId.ROOT));
             throw new FsException(
                     Errno.EIO, "the servers of " + clusters.apply(home) + " do not have this snapshot", refused);
         }

@@ -182,7 +182,7 @@ public final class BatchCommitter {
                 ChunkPlacement before = log.delivery.stored();
                 if (before != null) {
                     durability.forget(before.chunk());
-                    ChunkPlacement unused = log.delivery.storeAgain(
+                    ChunkPlacement _ = log.delivery.storeAgain(
                             file.commits().copyOf(log).orElseGet(() -> home.readBack(before, log.length())));
                 }
             }

@@ -158,7 +158,7 @@ final class BatchRecovery {
                 ? new ContentsCommand.Append(batch.inode(), data)
                 : new ContentsCommand.Commit(batch.inode(), data, 0, batch.atimeNanos(), batch.mtimeNanos());
         Supplier<ContentsOutcome> request = untilAnswered(() -> cluster.apply(batch.commit(), command));
-        ContentsOutcome unused = untilAnswered(request);
+        var _ = untilAnswered(request);
     }
 
     /** Returns the file's new extents, each in one segment or stored chunk. Those of an appended batch begin at offset 0. */
@@ -241,7 +241,7 @@ final class BatchRecovery {
                 rest.addFirst(piece.clip(piece.offset() + count, piece.end()));
             }
             ExtentSource.Inline source = (ExtentSource.Inline) piece.source();
-            boolean unused = pool.reserve(buffer.required(count));
+            var _ = pool.reserve(buffer.required(count));
             pieces.put(
                     piece.offset(),
                     count,

@@ -178,7 +178,7 @@ final class ChunkUploader {
             home.placements().discard(node, stalled);
             if (stalled) {
                 // Counts the attempt; the remaining budget determines the next stall timeout.
-                boolean unused = home.stalls().spend();
+                var _ = home.stalls().spend();
             }
         });
         broken++;
@@ -291,6 +291,7 @@ final class ChunkUploader {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // Futures are compared by identity.
     private synchronized void retry(
             CompletableFuture<StoredChunk> failed, @Nullable Throwable cause, CallDeadline deadline) {
         if (cause instanceof ChunkUploadException failure) {

@@ -36,7 +36,7 @@ final class DemandTimer {
             return;
         }
         try {
-            ScheduledFuture<?> unused = executor.schedule(this::run, period.toNanos(), TimeUnit.NANOSECONDS);
+            ScheduledFuture<?> _ = executor.schedule(this::run, period.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             scheduled.set(false);
         }

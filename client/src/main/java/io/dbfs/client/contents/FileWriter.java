@@ -147,7 +147,7 @@ public final class FileWriter {
             try {
                 buffer.delivery.send(buffer.frozen());
                 if (buffer.isFull()) {
-                    CompletableFuture<Void> unused =
+                    CompletableFuture<Void> _ =
                             buffer.delivery.seal(/* sync= */ false).thenAccept(stored -> flusher.release(file, buffer));
                 }
             } catch (FsException e) {

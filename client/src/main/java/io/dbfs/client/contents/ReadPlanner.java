@@ -80,15 +80,14 @@ final class ReadPlanner {
         zeros(position, piece.offset());
         position = piece.end();
         ExtentSource source = piece.source();
-        if (source instanceof ExtentSource.Stored stored) {
-            fetch(piece, stored);
-        } else if (source instanceof ExtentSource.Inline inline) {
-            int at = target.position() + (int) (piece.offset() - offset);
-            target.put(at, inline.bytes(), inline.from(), (int) piece.length());
-        } else if (source instanceof ExtentSource.Lost) {
-            throw ReadPlan.lost();
-        } else {
-            zeros(piece.offset(), piece.end());
+        switch (source) {
+            case ExtentSource.Stored stored -> fetch(piece, stored);
+            case ExtentSource.Inline inline -> {
+                int at = target.position() + (int) (piece.offset() - offset);
+                target.put(at, inline.bytes(), inline.from(), (int) piece.length());
+            }
+            case ExtentSource.Lost _ -> throw ReadPlan.lost();
+            default -> zeros(piece.offset(), piece.end());
         }
     }
 

@@ -125,12 +125,10 @@ final class SyncRequests {
             lock.unlock();
         }
         if (group != null) {
-            CompletableFuture<Void> unused = transport
-                    .sync(queue.replica, group)
-                    .whenComplete((done, failure) -> {
-                        replied(queue, group, failure);
-                        next(queue);
-                    });
+            CompletableFuture<Void> _ = transport.sync(queue.replica, group).whenComplete((done, failure) -> {
+                replied(queue, group, failure);
+                next(queue);
+            });
         }
     }
 
@@ -183,7 +181,7 @@ final class SyncRequests {
                 if (left <= 0) {
                     return;
                 }
-                long unused = progress.awaitNanos(left);
+                var _ = progress.awaitNanos(left);
             }
         } finally {
             lock.unlock();

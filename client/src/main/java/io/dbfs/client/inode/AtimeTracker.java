@@ -78,7 +78,7 @@ public final class AtimeTracker {
             return;
         }
         long intervalMillis = Math.max(DELAY.toMillis(), commitDelay.toMillis());
-        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(
                 () -> {
                     try {
                         workers.execute(this::flush);

@@ -295,7 +295,7 @@ public final class AttributeService {
      * kernel bypasses its page cache, because it then does not request the size.
      */
     public void renew(OpenFile file) {
-        ContentsAttributes unused = contents(file.identity());
+        var _ = contents(file.identity());
     }
 
     /** As {@link #renew(OpenFile)}. The attributes are then no older than {@code known}. */

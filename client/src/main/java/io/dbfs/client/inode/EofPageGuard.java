@@ -184,7 +184,7 @@ public final class EofPageGuard {
     }
 
     private void whenDropped(CompletableFuture<Void> dropped, OpenFile file, ZeroFilledTail.Leaving leaving) {
-        CompletableFuture<Void> unused = dropped.whenComplete((done, failure) -> {
+        CompletableFuture<Void> _ = dropped.whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("dropping the kernel's page at the former end of {} failed", file.inode(), failure);
             }

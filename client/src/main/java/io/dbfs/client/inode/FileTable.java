@@ -82,7 +82,7 @@ public final class FileTable {
 
     private void releaseAfterBacklog(OpenFile file) {
         if (file.writer().isStalled() && retained.add(file)) {
-            CompletableFuture<Void> unused = file.writer().backlog().thenRun(() -> {
+            CompletableFuture<Void> _ = file.writer().backlog().thenRun(() -> {
                 retained.remove(file);
                 releaseAfterBacklog(file);
             });

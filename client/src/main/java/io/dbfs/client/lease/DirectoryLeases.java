@@ -159,7 +159,8 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         }
         Future<?> deadline = CompletableFuture.runAsync(
                 () -> held.drop(holder, "the mount is stopping and the servers are not responding"),
-                CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
+                CompletableFuture.delayedExecutor(
+                        CLOSE_SECONDS, TimeUnit.SECONDS, DaemonThreads.executor("lease-deadline")));
         try {
             shipping.accept(holder);
         } catch (FsException e) {

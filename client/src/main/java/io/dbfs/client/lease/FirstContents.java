@@ -28,23 +28,27 @@ record FirstContents(Commit commit) {
 
     /** Returns the contents after a file's first command, or empty if that command cannot be deferred. */
     static Optional<FirstContents> of(ContentsCommand command) {
-        if (command instanceof Commit first && isInline(first.data())) {
-            long now = first.data().writtenNanos();
-            return Optional.of(of(
-                    first.inode(),
-                    first.data().extents(),
-                    first.minSizeBytes(),
-                    first.atimeNanos().orElse(now),
-                    first.mtimeNanos().orElse(now),
-                    now));
-        } else if (command instanceof ContentsCommand.Append append) {
-            return of(new Commit(append.inode(), append.data(), 0, OptionalLong.empty(), OptionalLong.empty()));
-        } else if (command instanceof ContentsCommand.SetAttributes set) {
-            Identity file = set.initial();
-            return of(file.inode(), List.of(), 0, file.atimeNanos(), file.mtimeNanos(), 0)
-                    .then(command);
-        }
-        return Optional.empty();
+        return switch (command) {
+            case Commit first
+            when isInline(first.data()) -> {
+                long now = first.data().writtenNanos();
+                yield Optional.of(of(
+                        first.inode(),
+                        first.data().extents(),
+                        first.minSizeBytes(),
+                        first.atimeNanos().orElse(now),
+                        first.mtimeNanos().orElse(now),
+                        now));
+            }
+            case ContentsCommand.Append append ->
+                of(new Commit(append.inode(), append.data(), 0, OptionalLong.empty(), OptionalLong.empty()));
+            case ContentsCommand.SetAttributes set -> {
+                Identity file = set.initial();
+                yield of(file.inode(), List.of(), 0, file.atimeNanos(), file.mtimeNanos(), 0)
+                        .then(command);
+            }
+            default -> Optional.empty();
+        };
     }
 
     private static boolean isInline(NewData data) {

@@ -220,6 +220,6 @@ final class JournalShipper {
         if (held.get(holder::isRevoked)) {
             last.getReplayBuilder().setHost(connection.host());
         }
-        JournalReply unused = connection.supernode().call(request(last), CLOSE_TIMEOUT);
+        var _ = connection.supernode().call(request(last), CLOSE_TIMEOUT);
     }
 }

@@ -77,16 +77,13 @@ record LeasedChanges(
 
     /** An inode that the command needs in any case. */
     private static Optional<InodeId> subject(NameCommand command) {
-        if (command instanceof NameCommand.OfEntry change) {
-            return Optional.of(change.entry().parent());
-        } else if (command instanceof NameCommand.SetIdentity set) {
-            return Optional.of(set.inode());
-        } else if (command instanceof NameCommand.SetXattr set) {
-            return Optional.of(set.inode());
-        } else if (command instanceof NameCommand.RemoveXattr remove) {
-            return Optional.of(remove.inode());
-        }
-        return Optional.empty();
+        return switch (command) {
+            case NameCommand.OfEntry change -> Optional.of(change.entry().parent());
+            case NameCommand.SetIdentity set -> Optional.of(set.inode());
+            case NameCommand.SetXattr set -> Optional.of(set.inode());
+            case NameCommand.RemoveXattr remove -> Optional.of(remove.inode());
+            default -> Optional.empty();
+        };
     }
 
     private Optional<NameOutcome> decide(InodeId subject, Caller caller, NameCommand command) {

@@ -80,7 +80,12 @@ final class LostChanges {
             if (operation.hasSetXattr()) {
                 operation.getSetXattrBuilder().clearValue();
             }
-            LOG.warn("lost: {}", TextFormat.shortDebugString(operation));
+            LOG.warn(
+                    "lost: {}",
+                    TextFormat.printer()
+                            .emittingSingleLine(true)
+                            .printToString(operation)
+                            .strip());
             Arrays.stream(pending.changed()).forEach(this::note);
         }
         // The root is included so that syncfs(2) reports the loss.

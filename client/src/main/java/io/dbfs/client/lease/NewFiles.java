@@ -233,7 +233,7 @@ final class NewFiles {
     /** Waits briefly for the contents of the files that are being written, if other files are waiting for a pack. */
     synchronized void awaitWriters() {
         long newest = files.isEmpty() ? 0 : files.lastKey();
-        boolean unused = await(
+        boolean _ = await(
                 () -> packedBytes == 0
                         || files.headMap(newest, /* inclusive= */ false).values().stream()
                                 .allMatch(file -> file.contents != null),

@@ -221,7 +221,7 @@ final class Delegations {
     /** Starts to return every delegation. Does not block. */
     void recallAll() {
         for (Delegation delegation : held.values()) {
-            MountLocks unused = delegation.freeze();
+            var _ = delegation.freeze();
             recall(delegation);
         }
     }

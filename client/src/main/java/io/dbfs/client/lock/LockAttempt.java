@@ -80,7 +80,7 @@ final class LockAttempt implements PendingLock {
             decide(null, e);
             throw e;
         }
-        var unused = asked.granted().whenComplete(this::decide);
+        var _ = asked.granted().whenComplete(this::decide);
         if (isToCancel(asked)) {
             asked.cancel();
         }

@@ -42,7 +42,7 @@ final class LockEndings {
             return all;
         });
         changes.incrementAndGet(stripe(inode));
-        var unused = ending.whenComplete((gone, failure) -> remove(inode, number));
+        var _ = ending.whenComplete((gone, failure) -> remove(inode, number));
         return ending;
     }
 

@@ -163,6 +163,7 @@ final class LockLedger {
      * Treats a file as locked until a commit is done, so that its data shares the fate of the lease, also after a takeover.
      * Returns false if that lease has ended.
      */
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
     synchronized boolean fenceUntil(InodeId inode, long underLease, CompletableFuture<Void> committed) {
         if (!lease.is(underLease)) {
             return false;
@@ -174,7 +175,7 @@ final class LockLedger {
             Owner placeholder = new Owner(inode, LockOwners.NO_OWNER);
             begin(placeholder);
             end(placeholder, /* granted= */ true);
-            CompletableFuture<Void> unused = committed.thenRun(() -> unfence(placeholder));
+            CompletableFuture<Void> _ = committed.thenRun(() -> unfence(placeholder));
         }
         return true;
     }

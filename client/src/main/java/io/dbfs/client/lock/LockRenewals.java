@@ -84,7 +84,7 @@ final class LockRenewals implements LockRenewer.Work {
     void renewNow() {
         long lease = ledger.leaseNumber();
         if (lease != 0) {
-            Round unused = ask(
+            var _ = ask(
                     new LockRenewal(ledger.holder(), lease, List.of(), Duration.ofMillis(1)),
                     nanoTime.getAsLong(),
                     RENEWAL_TIMEOUT);

@@ -67,7 +67,7 @@ final class LockSender {
     /** Sends a command that belongs to one lease, and that is unnecessary if the lease has ended. */
     void sendUnder(long lease, LockCommand command) {
         try {
-            LockOutcome unused = client.execute(Intent.NONE, new LockRequest(holder, lease, command));
+            var _ = client.execute(Intent.NONE, new LockRequest(holder, lease, command));
         } catch (FsException e) {
             if (e.errno() != Errno.ESTALE) {
                 throw e;

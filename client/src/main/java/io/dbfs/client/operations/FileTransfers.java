@@ -20,7 +20,6 @@ import io.dbfs.common.takeover.Intent;
 import io.dbfs.natives.MemoryPages;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads and writes through handles, and keeps the kernel's pages consistent with them. Thread-safe; blocks. */
 public final class FileTransfers {
@@ -155,7 +154,7 @@ public final class FileTransfers {
         eofPages.extendedHere(file, end);
         kernelPages.lost(file.inode());
         if (file.contents().sizeBytes() != end) {
-            CompletableFuture<Void> unused = notices.contents(file.inode());
+            var _ = notices.contents(file.inode());
         }
     }
 

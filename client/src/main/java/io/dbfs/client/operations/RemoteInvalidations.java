@@ -71,7 +71,7 @@ public final class RemoteInvalidations {
     /** Any name and identity may have changed. The kernel's names, and its attributes of closed files, expire within a second. */
     public void allNames() {
         open.forEach(file -> {
-            CompletableFuture<Void> unused = permissionsChanged(file.inode());
+            var _ = permissionsChanged(file.inode());
         });
     }
 

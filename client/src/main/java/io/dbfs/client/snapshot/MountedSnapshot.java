@@ -8,7 +8,6 @@ import io.dbfs.client.takeover.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.takeover.KeptRecord;
 import io.dbfs.common.takeover.KeptStore;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ record MountedSnapshot(View view) implements SnapshotNumbering {
                                 + " (see: dbfs snapshot list)"))
                 .snapshot()
                 .epoch();
-        KeptRecord unused = records.add(new SnapshotViewRecords.Numbered(0, epoch, root, reference, 0, Long.SIZE));
+        var _ = records.add(new SnapshotViewRecords.Numbered(0, epoch, root, reference, 0, Long.SIZE));
         return new MountedSnapshot(new View(epoch, root, reference));
     }
 

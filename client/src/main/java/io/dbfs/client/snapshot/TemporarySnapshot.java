@@ -61,7 +61,7 @@ final class TemporarySnapshot implements SnapshotAccess.Temporary {
      */
     private void keep(Duration lifetime) {
         try {
-            SnapshotInfo unused = client.call(SnapshotCalls.keepTemporary(snapshot.epoch(), lifetime, 0));
+            var _ = client.call(SnapshotCalls.keepTemporary(snapshot.epoch(), lifetime, 0));
         } catch (FsException failure) {
             LOG.warn(
                     "cannot {} the temporary snapshot {}: {}",

@@ -173,7 +173,7 @@ final class KernelNoticesTest {
 
     private static long waitsOfThisThread() {
         return ManagementFactory.getThreadMXBean()
-                .getThreadInfo(Thread.currentThread().getId())
+                .getThreadInfo(Thread.currentThread().threadId())
                 .getWaitedCount();
     }
 

@@ -75,7 +75,7 @@ final class NameNoticesTest {
 
     @Test
     void namesOfASharedDirectoryAreNotCached() {
-        CompletableFuture<Void> unused = notices.entry(DIRECTORY, NAME);
+        var _ = notices.entry(DIRECTORY, NAME);
         assertEquals(0, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
         notices.changing(DIRECTORY);
         assertTrue(notices.entry(DIRECTORY, NAME).isDone(), "names that the kernel has not cached need no wait");
@@ -103,7 +103,7 @@ final class NameNoticesTest {
 
     private void changeNames(int changes) {
         for (int i = 0; i < changes; i++) {
-            CompletableFuture<Void> unused = notices.entry(DIRECTORY, NAME);
+            var _ = notices.entry(DIRECTORY, NAME);
             runWaiting();
         }
     }

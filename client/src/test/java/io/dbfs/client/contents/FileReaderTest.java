@@ -21,6 +21,7 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -92,7 +93,7 @@ final class FileReaderTest {
         replies.add(CompletableFuture.failedFuture(new FsException(Errno.EIO)));
 
         CompletableFuture<Integer> read =
-                CompletableFuture.supplyAsync(() -> read(LONG + SHORT, extent(0, LONG), extent(LONG, SHORT)));
+                Concurrently.supply(() -> read(LONG + SHORT, extent(0, LONG), extent(LONG, SHORT)));
         Await.until("the read waits or ends", () -> slow.getNumberOfDependents() > 0 || read.isDone());
 
         assertFalse(read.isDone());

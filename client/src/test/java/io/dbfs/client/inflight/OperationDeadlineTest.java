@@ -39,7 +39,7 @@ final class OperationDeadlineTest {
 
     @BeforeEach
     void begin() {
-        ThreadOperation unused = operations.begin("fsync", InodeId.ROOT, Caller.ROOT);
+        var _ = operations.begin("fsync", InodeId.ROOT, Caller.ROOT);
     }
 
     @AfterEach

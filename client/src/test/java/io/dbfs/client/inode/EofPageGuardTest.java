@@ -15,6 +15,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Opened;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -77,7 +78,7 @@ final class EofPageGuardTest {
         kernel.holdPages();
         append(there, "log", "more");
 
-        CompletableFuture<Long> size = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<Long> size = Concurrently.supply(() -> {
             Fd opened = here.open("log", 0);
             long bytes = here.stat(opened).sizeBytes();
             here.close(opened);
@@ -184,7 +185,7 @@ final class EofPageGuardTest {
         Fd writer = there.open("log", TestMount.READ_WRITE);
         for (int version = 1; version < VERSIONS; version++) {
             byte[] contents = version(version);
-            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
+            CompletableFuture<Void> writing = Concurrently.run(() -> {
                 there.write(writer, 0, contents);
                 there.fsync(writer);
             });

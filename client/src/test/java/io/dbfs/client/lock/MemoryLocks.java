@@ -59,21 +59,27 @@ final class MemoryLocks implements LocksClient {
     public synchronized LockOutcome execute(Intent intent, LockRequest request) {
         LockOutcome.Result result = LockOutcome.Result.DONE;
         long owner = 0;
-        if (request.command() instanceof LockCommand.Acquire acquire) {
-            owner = acquire.owner();
-            result = acquire(new Place(acquire.inode(), acquire.lock().flock()), owner, acquire.waits());
-        } else if (request.command() instanceof LockCommand.Release release) {
-            owner = release.owner();
-            held.remove(new Place(release.inode(), release.lock().flock()), owner);
-        } else if (request.command() instanceof LockCommand.ReleaseOwner release) {
-            owner = release.owner();
-            release(release.inode(), owner, release.waitsToo());
-        } else if (request.command() instanceof LockCommand.CancelWait cancel) {
-            boolean waited = queue.removeIf(waiting -> waiting.ticket() == cancel.ticket());
-            result = waited ? LockOutcome.Result.DONE : LockOutcome.Result.GRANTED_BEFORE;
-        } else {
-            held.clear();
-            queue.clear();
+        switch (request.command()) {
+            case LockCommand.Acquire acquire -> {
+                owner = acquire.owner();
+                result = acquire(new Place(acquire.inode(), acquire.lock().flock()), owner, acquire.waits());
+            }
+            case LockCommand.Release release -> {
+                owner = release.owner();
+                held.remove(new Place(release.inode(), release.lock().flock()), owner);
+            }
+            case LockCommand.ReleaseOwner release -> {
+                owner = release.owner();
+                release(release.inode(), owner, release.waitsToo());
+            }
+            case LockCommand.CancelWait cancel -> {
+                boolean waited = queue.removeIf(waiting -> waiting.ticket() == cancel.ticket());
+                result = waited ? LockOutcome.Result.DONE : LockOutcome.Result.GRANTED_BEFORE;
+            }
+            default -> {
+                held.clear();
+                queue.clear();
+            }
         }
         grant();
         return new LockOutcome(

@@ -126,7 +126,7 @@ final class ModelLockMount implements LocksClient {
     }
 
     void renew() {
-        LockRenewer.Round unused = locks.renewals().round();
+        var _ = locks.renewals().round();
     }
 
     void runTasks() {

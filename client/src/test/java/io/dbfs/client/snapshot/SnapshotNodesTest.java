@@ -9,7 +9,6 @@ import io.dbfs.client.takeover.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.takeover.KeptRecord;
 import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.common.takeover.MemoryImage;
 import java.util.List;
@@ -50,7 +49,7 @@ final class SnapshotNodesTest {
     @Test
     void theNumbersOfEarlierDaemonsStayValidIncludingTheLongOnesOfRelease03() {
         MemoryImage memory = new MemoryImage(1 << 20);
-        KeptRecord unused = new SnapshotViewRecords(KeptStore.open(memory))
+        var _ = new SnapshotViewRecords(KeptStore.open(memory))
                 .add(new SnapshotViewRecords.Numbered(9, 7, InodeId.ROOT, "s", 16, 0));
         InodeId old = new InodeId((1L << 62) | (9L << 36) | 5);
         SnapshotNodes.Node file = node(7, (1L << 40) + 5);

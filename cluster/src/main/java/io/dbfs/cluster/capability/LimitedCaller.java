@@ -43,7 +43,7 @@ public final class LimitedCaller {
     /** Fails with EAGAIN until this node can sign and check capabilities, which is shortly after it starts. */
     void requireReady() {
         keys.requireAny();
-        String unused = cluster.get();
+        var _ = cluster.get();
     }
 
     /** Fails with EACCES unless the capability grants this right to the file. */

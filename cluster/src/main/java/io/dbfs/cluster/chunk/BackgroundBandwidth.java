@@ -66,7 +66,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
         lock.lock();
         try {
             for (long left = waitNanos(); left > 0 && !closed; left = waitNanos()) {
-                long unused = closing.awaitNanos(left);
+                var _ = closing.awaitNanos(left);
             }
             if (closed) {
                 throw new FsException(Errno.EINTR, "background work was cancelled because the node is stopping");

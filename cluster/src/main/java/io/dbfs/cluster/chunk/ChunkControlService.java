@@ -29,7 +29,7 @@ public final class ChunkControlService extends ChunkControlGrpc.ChunkControlImpl
         ServedRequest.waitFor(RequestWait.DISK);
         List<ChunkId> chunks =
                 request.getChunkIdsList().stream().map(ChunkId::new).toList();
-        CompletableFuture<Refusal> unused = sync(request.getNodeId(), chunks)
+        CompletableFuture<Refusal> _ = sync(request.getNodeId(), chunks)
                 .thenCompose(result -> disks.sharded()
                         .filter(sharded -> result.getErrno() == Errno.ENOENT.code())
                         .map(sharded ->
@@ -43,7 +43,7 @@ public final class ChunkControlService extends ChunkControlGrpc.ChunkControlImpl
         disks.call(
                 node,
                 disk -> {
-                    CompletableFuture<Void> unused = CompletableFuture.completedFuture(chunks)
+                    CompletableFuture<Void> _ = CompletableFuture.completedFuture(chunks)
                             .thenCompose(ids -> disk.store.sync(ids, disk.damaged))
                             .whenComplete((ignored, failure) -> result.complete(refusal(failure)));
                 },

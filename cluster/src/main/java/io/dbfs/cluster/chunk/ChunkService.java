@@ -116,7 +116,7 @@ public final class ChunkService implements WireService, AutoCloseable {
                 }
             } finally {
 
-                long unused = CurrentOperation.set(before);
+                var _ = CurrentOperation.set(before);
                 ServedRequest unusedWork = ServedRequest.enter(workBefore);
                 work.end();
             }

@@ -67,7 +67,7 @@ public final class CopyVerifier {
     /** Returns whether a damaged replica of the chunk is stored here, without reporting it. Blocks on the disk. */
     boolean isDamaged(ChunkId chunk, IntConsumer pace) {
         try {
-            int unused = store.verify(chunk, pace);
+            var _ = store.verify(chunk, pace);
             return false;
         } catch (FsException failure) {
             return switch (failure.errno()) {

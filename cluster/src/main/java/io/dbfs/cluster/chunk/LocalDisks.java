@@ -51,7 +51,7 @@ public final class LocalDisks {
             await(node, file, reading, Duration.ofNanos(deadlineNanos - System.nanoTime()));
             target.put(bytes.flip());
         } finally {
-            Future<?> unused = reading.whenComplete((done, failure) -> buffers.release(buffer));
+            Future<?> _ = reading.whenComplete((done, failure) -> buffers.release(buffer));
         }
     }
 

@@ -83,7 +83,7 @@ final class LocalUpload implements ShardUpload {
     /** Does not wait. The permit is returned when the disk has responded. */
     @Override
     public void close() {
-        Future<?> unused = lastStep.whenCompleteAsync((done, failure) -> release(), threads);
+        Future<?> _ = lastStep.whenCompleteAsync((done, failure) -> release(), threads);
     }
 
     private void release() {

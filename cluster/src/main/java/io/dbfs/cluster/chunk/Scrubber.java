@@ -58,7 +58,7 @@ public final class Scrubber {
                 progress.save();
                 return;
             }
-            Instant unused = progress.begin(clock.instant());
+            var _ = progress.begin(clock.instant());
         }
         try {
             if (pass()) {

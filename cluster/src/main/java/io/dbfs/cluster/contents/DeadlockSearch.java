@@ -109,6 +109,6 @@ final class DeadlockSearch {
             owners.add(wait.owner());
             return owners.size() < ContentsLimits.DEADLOCK_OWNERS_MAX;
         });
-        return owners;
+        return List.copyOf(owners);
     }
 }

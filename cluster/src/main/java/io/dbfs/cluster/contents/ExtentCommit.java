@@ -69,7 +69,7 @@ final class ExtentCommit {
         }
         for (CommitOperation file : operation.getFilesList()) {
             if (state.file(Files.requireInode(file.getInode())).isEmpty()) {
-                ContentsOutcome unused = apply(state, file);
+                var _ = apply(state, file);
             }
         }
         return ContentsOutcome.getDefaultInstance();

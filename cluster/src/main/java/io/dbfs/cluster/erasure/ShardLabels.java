@@ -38,7 +38,7 @@ public final class ShardLabels {
             sync(store, shard);
             int length = store.length(shard);
             ByteBuffer bytes = ByteBuffer.allocate(length % ErasureShape.BLOCK_BYTES);
-            int unused = store.read(shard, length - bytes.capacity(), bytes);
+            var _ = store.read(shard, length - bytes.capacity(), bytes);
             ShardLabel.Builder label = ShardLabel.parseFrom(bytes.flip()).toBuilder();
             if (label.getStripe().getShardsCount() != 1
                     || label.getStripe().getShards(0).getId() != shard.value()) {

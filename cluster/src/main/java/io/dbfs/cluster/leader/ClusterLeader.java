@@ -323,7 +323,7 @@ public final class ClusterLeader implements AutoCloseable {
         if (!recordsDuty.compareAndSet(false, true)) {
             return;
         }
-        CompletableFuture<Void> unused = group.propose(
+        CompletableFuture<Void> _ = group.propose(
                         LeaderCommands.duty(duty, group.group().featureLevel()))
                 .handle((outcome, failure) -> {
                     ids.reset();

@@ -105,7 +105,7 @@ final class LockInquiries {
         Inquiry inquiry = new Inquiry(holder, inode, delegation);
         long id = ++lastId;
         pending.put(id, inquiry);
-        var unused = inquiry.answer
+        var _ = inquiry.answer
                 .completeOnTimeout(null, ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((answered, failure) -> remove(id));
         return inquiry;

@@ -166,8 +166,7 @@ final class LocksService extends LocksGrpc.LocksImplBase {
                 return busy(request.getHolder(), request.getAcquire(), reply);
             }
             if (outcome.getResult() == LockResult.WAITING) {
-                CompletableFuture<Void> unused =
-                        recall(InodeId.of(request.getAcquire().getInode()), request.getHolder());
+                var _ = recall(InodeId.of(request.getAcquire().getInode()), request.getHolder());
             } else if (request.hasReturnDelegation()) {
                 inquiries.returned(
                         request.getHolder(), request.getReturnDelegation().getDelegation());
@@ -199,7 +198,7 @@ final class LocksService extends LocksGrpc.LocksImplBase {
         InodeId inode = InodeId.of(acquire.getInode());
         if (acquire.getDelegate()) {
             // The mount holds back its other requests for this file, so the reply must not wait for another mount.
-            CompletableFuture<Void> unused = recall(inode, holder);
+            var _ = recall(inode, holder);
             return CompletableFuture.completedFuture(reply.setUndecided(true).build());
         }
         if (reply.getUndecided()) {
@@ -388,7 +387,7 @@ final class LocksService extends LocksGrpc.LocksImplBase {
                         .setAttributes(view.attributes(inode)));
             } else if (renews) {
                 // An earlier recall may have been lost with a reply or a leader.
-                CompletableFuture<Void> unused = recall(inode, request.getHolder());
+                var _ = recall(inode, request.getHolder());
             }
         }
         return reply.build();

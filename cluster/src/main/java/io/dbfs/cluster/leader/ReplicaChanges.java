@@ -106,7 +106,7 @@ final class ReplicaChanges {
         if (!isDue() || !advancing.compareAndSet(false, true)) {
             return;
         }
-        CompletableFuture<Void> unused = advance(STEPS_PER_TICK).handle((done, failure) -> {
+        CompletableFuture<Void> _ = advance(STEPS_PER_TICK).handle((done, failure) -> {
             advancing.set(false);
             if (failure != null) {
                 LOG.info("applying a changed number of replicas failed and will be retried: {}", failure.toString());

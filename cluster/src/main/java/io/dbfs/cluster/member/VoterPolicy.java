@@ -219,7 +219,7 @@ public final class VoterPolicy {
         private static final Comparator<Rank> ORDER = Comparator.comparing(Rank::inTwoCopies)
                 .thenComparing(Rank::survivesAnyZone)
                 .thenComparing(Rank::survivesAnyHost)
-                .thenComparing(Rank::spare)
+                .thenComparingInt(Rank::spare)
                 .thenComparing(Rank::tidy)
                 .thenComparingLong(Rank::onFlash);
 

@@ -262,7 +262,7 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         private void renew() {
             renewedNanos = time.monotonicNanos();
             try {
-                ChangePosition unused = source.probe(/* copying= */ true);
+                var _ = source.probe(/* copying= */ true);
             } catch (FsException failure) {
                 // The nodes serve chunks during an election, so a long copy need not start again.
                 LOG.info(

@@ -68,7 +68,7 @@ final class Compactor {
         try (ParallelParts<ChunkInfo> rewriting = new ParallelParts<>(threads)) {
             compact(task, rewriting);
             while (!rewriting.isEmpty()) {
-                ChunkInfo unused = rewriting.next();
+                var _ = rewriting.next();
             }
         }
     }
@@ -123,7 +123,7 @@ final class Compactor {
 
     private void begin(ParallelParts<ChunkInfo> rewriting, CompactTask task, Packing packing, StorageClass storage) {
         if (rewriting.isFull()) {
-            ChunkInfo unused = rewriting.next();
+            var _ = rewriting.next();
         }
         rewriting.begin(() -> flush(task, packing, storage));
     }

@@ -9,7 +9,6 @@ import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkInfo;
-import io.dbfs.proto.ConfirmCopiesReply;
 import io.dbfs.proto.ConfirmCopiesRequest;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.FollowRequest;
@@ -104,7 +103,7 @@ final class MirrorClusters implements MirrorSources {
                     .setEpoch(epoch)
                     .setPosition(position)
                     .build();
-            ConfirmCopiesReply unused = leader.callOnce(MirrorSourceGrpc.getConfirmCopiesMethod(), request);
+            var _ = leader.callOnce(MirrorSourceGrpc.getConfirmCopiesMethod(), request);
         }
 
         @Override

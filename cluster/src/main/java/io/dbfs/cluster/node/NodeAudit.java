@@ -78,7 +78,7 @@ final class NodeAudit implements BadCopies {
         }
         CopyVerifier verifier = new CopyVerifier(store, reply.getConfirm() ? this : heartbeat, background.scrubbed());
         for (long id : reply.getVerifyList()) {
-            CopyState unused = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
+            CopyState _ = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
         }
         reply.getIdentifyList().forEach(this::identify);
         Lists.partition(reply.getUnknownShardsList(), LABELS_MAX).forEach(this::reportLabels);

@@ -245,7 +245,7 @@ final class NodeProcess implements AutoCloseable {
     void listen(Consumer<String> status) {
         Consumer<String> relay = now -> NodeThreads.soon(threads.reports, "service status", () -> status.accept(now));
         first.ifPresent(node -> node.acceptance().listen(relay));
-        CompletableFuture<Void> unused = first.map(node -> node.guard().abandoned())
+        CompletableFuture<Void> _ = first.map(node -> node.guard().abandoned())
                 .orElseGet(
                         () -> CompletableFuture.completedFuture(faults().get(0).getCause()))
                 .thenAccept(cause -> relay.accept("serving without its data directory: " + cause));
@@ -376,7 +376,7 @@ final class NodeProcess implements AutoCloseable {
             });
         }
         // The supernode uses a node only after its first report.
-        CompletableFuture<Void> unused = node().joined().thenRun(() -> reportSoon(node));
+        CompletableFuture<Void> _ = node().joined().thenRun(() -> reportSoon(node));
         // Send a heartbeat to a new leader at once, and report the new leader to the supernode.
         parts.group()
                 .ifPresent(group -> group.addListener(now -> {

@@ -154,7 +154,7 @@ public final class NodeServer implements AutoCloseable {
 
     private static void begin(
             NodeConfig config, NodeProcess process, ReplicatedGroup group, CompletableFuture<String> replicaFailed) {
-        CompletableFuture<Void> unused = replicaFailed.thenAccept(process::replicaFailed);
+        CompletableFuture<Void> _ = replicaFailed.thenAccept(process::replicaFailed);
         RaftMembership membership = new RaftMembership(new ContentsGroup(group), process::memberChange);
         NodeThreads.everySecond(process.threads().leader, "membership of the group", membership::tick);
         LOG.info(

@@ -134,7 +134,7 @@ final class NodeTasks {
 
     private void verify(List<Long> chunks) {
         for (long id : chunks) {
-            CopyState unused = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
+            CopyState _ = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
         }
     }
 

@@ -79,7 +79,7 @@ final class NodeThreads implements AutoCloseable {
 
     /** Runs a task now and then every second; a failure does not cancel later runs. */
     static void everySecond(ScheduledExecutorService executor, String name, Runnable task) {
-        Future<?> unused = executor.scheduleWithFixedDelay(() -> guarded(name, task), 0, 1, TimeUnit.SECONDS);
+        Future<?> _ = executor.scheduleWithFixedDelay(() -> guarded(name, task), 0, 1, TimeUnit.SECONDS);
     }
 
     /** Runs a task once, unless the node is closing. */

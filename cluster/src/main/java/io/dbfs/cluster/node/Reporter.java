@@ -272,13 +272,12 @@ final class Reporter {
         if (contents != null
                 && contents.leadership().leads()
                 && contents.featureLevel() < Math.min(systemLevel, FeatureLevel.NEWEST)) {
-            CompletableFuture<Void> unused = contents.raiseFeatureLevel(systemLevel)
-                    .handle((level, failure) -> {
-                        if (failure != null) {
-                            LOG.info("raising the feature level failed and will be retried: {}", failure.toString());
-                        }
-                        return null;
-                    });
+            CompletableFuture<Void> _ = contents.raiseFeatureLevel(systemLevel).handle((level, failure) -> {
+                if (failure != null) {
+                    LOG.info("raising the feature level failed and will be retried: {}", failure.toString());
+                }
+                return null;
+            });
         }
     }
 

@@ -134,7 +134,7 @@ public final class CopyPlanner {
                 planMoves(view, levels, node, limit - WORKERS_RESERVED, targets, tasks);
             }
         }
-        return tasks;
+        return List.copyOf(tasks);
     }
 
     /** Every disk asks for work each second, so the usual negative answer must not examine all other disks. */

@@ -209,7 +209,7 @@ public final class ErasurePlanner {
     /** Ends a task whose shards have been recorded. */
     public synchronized void written(ChunkId chunk) {
         assigned.remove(chunk);
-        int unused = backoff.succeeded(WorkBackoff.Work.copy(chunk));
+        var _ = backoff.succeeded(WorkBackoff.Work.copy(chunk));
     }
 
     /** Returns the number of chunks that cannot get the layout of their policy. */

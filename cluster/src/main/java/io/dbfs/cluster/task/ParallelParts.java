@@ -96,7 +96,7 @@ public final class ParallelParts<T> implements AutoCloseable {
         closed = true;
         while (!begun.isEmpty()) {
             try {
-                T unused = next();
+                var _ = next();
             } catch (FsException failure) {
                 LOG.debug("a part of a task that has ended failed: {}", failure.getMessage());
             }

@@ -29,7 +29,7 @@ final class RepairScan {
     void visit(ContentsView view, Predicate<ChunkId> visitor) {
         if (scan(view, lost, 0, 0, LOST_MAX, visitor)) {
             int most = Math.max(1, ReplicaCounts.most(view.cluster()) - 1);
-            boolean unused = scan(view, waiting, 1, most, SCAN_MAX, visitor);
+            var _ = scan(view, waiting, 1, most, SCAN_MAX, visitor);
         }
     }
 

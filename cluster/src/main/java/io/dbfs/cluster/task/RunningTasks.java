@@ -56,7 +56,7 @@ public final class RunningTasks {
 
         /** Adds completed bytes. */
         public void advance(long bytes) {
-            long unused = doneBytes.addAndGet(bytes);
+            var _ = doneBytes.addAndGet(bytes);
             totalsOf(task.getKind()).doneBytes().add(bytes);
         }
 

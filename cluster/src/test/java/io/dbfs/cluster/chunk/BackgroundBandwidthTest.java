@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.testing.Concurrently;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -69,7 +70,7 @@ class BackgroundBandwidthTest {
     @Test
     void closingEndsTheWait() {
         bandwidth.take(100 * MIB);
-        CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> bandwidth.take(1));
+        CompletableFuture<Void> waiting = Concurrently.run(() -> bandwidth.take(1));
         bandwidth.close();
         CompletionException ended = assertThrows(
                 CompletionException.class,

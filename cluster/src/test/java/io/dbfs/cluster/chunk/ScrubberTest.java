@@ -120,7 +120,7 @@ class ScrubberTest {
     @Test
     void aDamagedCopyCountsOnceAndIsRepairedOnce() {
         ScrubProgress progress = ScrubProgress.inMemory();
-        Instant unused = progress.begin(now);
+        var _ = progress.begin(now);
         progress.damaged(new ChunkId(5));
         progress.damaged(new ChunkId(5));
         progress.replaced(List.of(new ChunkId(4), new ChunkId(5)));
@@ -184,7 +184,7 @@ class ScrubberTest {
         Duration interval = Duration.ofDays(14);
         Instant begin = Instant.ofEpochSecond(1_000_000);
         assertEquals(0, progress.figures(interval, begin).getScrubOverdueMillis());
-        Instant unused = progress.begin(begin);
+        var _ = progress.begin(begin);
         assertEquals(
                 1000,
                 progress.figures(interval, begin.plus(interval).plusSeconds(1)).getScrubOverdueMillis());

@@ -155,7 +155,7 @@ final class LocksServiceTest {
         RequestsInFlight requests = new RequestsInFlight(nanos::get);
         ServedRequest request = requests.begin("KeepLocks", Attributes.EMPTY);
         CompletableFuture<KeepLocksReply> reply = new CompletableFuture<>();
-        CompletableFuture<Void> unused = reply.thenRun(request::end);
+        CompletableFuture<Void> _ = reply.thenRun(request::end);
 
         ServedRequest.run(request, () -> service.keepLocks(poll, completing(reply)));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));

@@ -18,7 +18,7 @@ final class Await {
             if (System.nanoTime() - start > LIMIT_NANOS) {
                 throw new AssertionError("not within the limit: " + what);
             }
-            boolean unused = new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 }

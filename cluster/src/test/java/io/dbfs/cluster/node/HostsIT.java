@@ -290,7 +290,7 @@ class HostsIT {
         List<Long> unreadable = new ArrayList<>();
         for (long inode = 1; inode <= FILES; inode++) {
             try {
-                byte[] unused = fleet.read(inode);
+                var _ = fleet.read(inode);
             } catch (AssertionError noReplicaGivesTheChunk) {
                 unreadable.add(inode);
             }

@@ -66,7 +66,7 @@ class ParallelPartsTest {
 
     private static void await(CyclicBarrier all) {
         try {
-            int unused = all.await(90, TimeUnit.SECONDS);
+            var _ = all.await(90, TimeUnit.SECONDS);
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new IllegalStateException("the parts do not run at once", e);
         }

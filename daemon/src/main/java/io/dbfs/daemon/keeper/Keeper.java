@@ -145,7 +145,7 @@ public final class Keeper {
 
     private DaemonProcess start(DaemonCommand with, boolean isFirst) throws IOException {
         Process process = with.start(socket, isFirst, custody.mountPoint());
-        CompletableFuture<?> unused = process.onExit().thenRun(() -> events.add(() -> {}));
+        CompletableFuture<?> _ = process.onExit().thenRun(() -> events.add(() -> {}));
         DaemonProcess daemon = new DaemonProcess(process, with, time.monotonic());
         if (custody.hasMount()) {
             daemon.watched().limit(READY_TIMEOUT);

@@ -70,7 +70,7 @@ public final class RunDirectory {
         } catch (NoSuchFileException e) {
             return List.of();
         }
-        return runs;
+        return List.copyOf(runs);
     }
 
     private Path fileOf(Path mountPoint) {

@@ -41,7 +41,7 @@ public final class ServiceWatchdog {
         ServiceWatchdog watchdog = new ServiceWatchdog(SystemdNotifier::alive);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("watchdog"));
         long period = Math.max(1, time.toMillis() / REPORTS_PER_TIMEOUT);
-        var unused = timer.scheduleAtFixedRate(watchdog::check, 0, period, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(watchdog::check, 0, period, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the watchdog timeout as sd_watchdog_enabled(3) defines it, or zero if this process has none. */

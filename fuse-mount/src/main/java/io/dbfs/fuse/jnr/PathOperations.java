@@ -206,7 +206,7 @@ final class PathOperations extends FuseStubFS {
             // The kernel clears the set-ID bits with a chmod before it truncates or writes, but not for a truncating
             // open.
             if ((flags & O_TRUNC) != 0 && caller.uid() != 0) {
-                boolean unused = privileges.clear(caller, located.inode(), Optional.empty());
+                var _ = privileges.clear(caller, located.inode(), Optional.empty());
             }
             FileSystem.Opened opened = fileSystem.open(caller, located.inode(), flags);
             NativeStructs.put(info, files.add(located.inode(), opened.handle()), opened);

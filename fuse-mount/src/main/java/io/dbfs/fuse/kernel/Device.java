@@ -63,7 +63,7 @@ final class Device implements Outlet {
 
     /** Makes the kernel send the INTERRUPT for a request again. It refuses that if the program has not received a signal. */
     void repeatInterrupt(long unique) {
-        boolean unused = answerInterrupt(unique, -Errno.EAGAIN.code());
+        var _ = answerInterrupt(unique, -Errno.EAGAIN.code());
     }
 
     private boolean answerInterrupt(long unique, int error) {

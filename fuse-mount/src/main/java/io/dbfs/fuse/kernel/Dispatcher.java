@@ -94,7 +94,7 @@ final class Dispatcher {
                     log.slow(request, reply.tookNanos(), requests.nowNanos());
                 }
             } finally {
-                long unused = CurrentOperation.set(before);
+                var _ = CurrentOperation.set(before);
             }
         } else if (expectsReply) {
             reply.error(Errno.ENOSYS);

@@ -27,7 +27,7 @@ final class IsolatedSenders implements Outlet, AutoCloseable {
         ThreadFactory names = DaemonThreads.factory("fuse-notice");
         threads = Executors.newCachedThreadPool(loop -> names.newThread(() -> {
             // The kernel refuses this write. It loads everything that later ones need.
-            long unused = device.write(0, 0);
+            var _ = device.write(0, 0);
             LibC.keepOnlyInThread(device.descriptor(), mark);
             loop.run();
         }));

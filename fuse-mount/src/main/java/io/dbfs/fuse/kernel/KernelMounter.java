@@ -95,7 +95,7 @@ public final class KernelMounter {
 
     /** The record stays for the life of this daemon. */
     private static void keep(KeptStore store, int minor, long flags) {
-        KeptRecord unused = store.add(RecordKind.NEGOTIATION, flags, minor);
+        var _ = store.add(RecordKind.NEGOTIATION, flags, minor);
     }
 
     private record Channel(int descriptor, KeptStore store, List<InheritedRequest> inherited) {}

@@ -90,7 +90,7 @@ final class LockHandlers {
             return;
         }
         PendingRequest later = reply.later();
-        var unused = held.whenComplete((done, failure) -> answer(arguments, pending, later, failure));
+        var _ = held.whenComplete((done, failure) -> answer(arguments, pending, later, failure));
         later.onInterrupt(pending::interrupt);
     }
 

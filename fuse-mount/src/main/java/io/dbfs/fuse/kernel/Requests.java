@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -164,7 +163,7 @@ final class Requests {
 
     private void schedule(Runnable check) {
         try {
-            ScheduledFuture<?> unused = timer.schedule(check, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(check, POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException ended) {
             // The mount has ended, and all waits with it.
         }

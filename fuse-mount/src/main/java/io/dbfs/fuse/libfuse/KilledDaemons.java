@@ -99,7 +99,7 @@ public final class KilledDaemons {
         abort(device);
         if (!Files.exists(connection(device))
                 && MountTable.read().deviceAt(directory).equals(Optional.of(device))) {
-            int unused = LibC.unmount(directory.toString(), Unmounter.MNT_FORCE | Unmounter.UMOUNT_NOFOLLOW);
+            var _ = LibC.unmount(directory.toString(), Unmounter.MNT_FORCE | Unmounter.UMOUNT_NOFOLLOW);
         }
     }
 

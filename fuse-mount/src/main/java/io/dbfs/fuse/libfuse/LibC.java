@@ -86,7 +86,7 @@ public final class LibC {
 
     private static void closeInThread(long first, long end) {
         if (first < end) {
-            long unused = FUNCTIONS.syscall(SYS_CLOSE_RANGE, first, end - 1, CLOSE_RANGE_UNSHARE);
+            var _ = FUNCTIONS.syscall(SYS_CLOSE_RANGE, first, end - 1, CLOSE_RANGE_UNSHARE);
         }
     }
 
@@ -161,7 +161,7 @@ public final class LibC {
 
     /** Returns freed memory that malloc(3) has kept to the system. */
     public static void trimMemory() {
-        int unused = FUNCTIONS.malloc_trim(0);
+        var _ = FUNCTIONS.malloc_trim(0);
     }
 
     /** Native function names; public because the generated implementation is in another class loader. */

@@ -48,7 +48,7 @@ public final class MountPointLock {
             return false;
         }
         // This fails on a filesystem without the attribute. If the attribute stays set, the next call reports that.
-        int unused = LibC.setImmutable(directory.toString(), false);
+        var _ = LibC.setImmutable(directory.toString(), false);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         return true;
     }

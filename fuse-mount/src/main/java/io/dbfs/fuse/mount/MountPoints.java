@@ -65,7 +65,7 @@ public final class MountPoints {
     /** Removes a mount whose process has exited. Returns whether there was one. */
     public static boolean clearDeadMount(Path mountPoint) {
         Path directory = locate(mountPoint);
-        boolean unused = abortKilledDaemons();
+        var _ = abortKilledDaemons();
         Optional<String> type = MountTable.read().fuseTypeAt(directory);
         if (type.isEmpty()) {
             return false;

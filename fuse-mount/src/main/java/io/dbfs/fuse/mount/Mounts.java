@@ -54,7 +54,7 @@ public final class Mounts {
     public static Mount mountPersistently(
             FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations, KeptStore store) {
         // Loaded first, to keep the time between a dead mount and its replacement short.
-        Object unused = options.adapter() == Adapter.JNR ? LibFuse.instance() : LibFuse3.load();
+        var _ = options.adapter() == Adapter.JNR ? LibFuse.instance() : LibFuse3.load();
         Path directory = MountPoints.locate(mountPoint);
         MountPoints.clearDeadMount(directory);
         boolean empty = MountPoints.isEmptyDirectory(directory);

@@ -137,7 +137,7 @@ final class RequestsTest {
 
     @Test
     void theThreadOfARequestLearnsThatItsProgramWasKilledWithoutAnInterrupt() {
-        PendingRequest unused = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
+        var _ = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         assertFalse(requests.isAbandoned(requests.operationId(42)));
         signal = State.PENDING;
         assertTrue(requests.isAbandoned(requests.operationId(42)));

@@ -91,7 +91,7 @@ public final class UserDirectory implements AutoCloseable {
      */
     public boolean isEncryptedAtRest(boolean recheck) {
         if (recheck && !source.isEncryptedAtRest()) {
-            KnownUsers unused = readSince(nanoTime.getAsLong());
+            var _ = readSince(nanoTime.getAsLong());
         }
         return source.isEncryptedAtRest();
     }

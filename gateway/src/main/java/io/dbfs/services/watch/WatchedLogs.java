@@ -122,7 +122,8 @@ final class WatchedLogs implements AutoCloseable {
                 failed.accept(reason);
             }
 
-            /** Only the namespace decides whether an upgrade is finalized. A new cluster begins its log a moment after it registers. */
+            // Only the namespace decides whether an upgrade is finalized. A new cluster begins its log a moment after
+            // it registers.
             @Override
             public boolean expectsLog() {
                 return group != GroupLogs.NAMES;

@@ -120,7 +120,7 @@ final class WatchedTree implements AutoCloseable {
                     .orElse(List.of());
         }
         if (affectsTop) {
-            boolean unused = isInPlace();
+            var _ = isInPlace();
         }
         Directory watched = cache.get(top);
         if (watched != null && !watched.isListable) {

@@ -24,6 +24,7 @@ public final class MessageBytes {
     }
 
     /** The bytes of a message, which must not be changed. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost as much as encoding them.
     public static byte[] of(MessageLite message) {
         MessageBytes last = LAST.get();
         return last.message == message ? last.bytes : message.toByteArray();

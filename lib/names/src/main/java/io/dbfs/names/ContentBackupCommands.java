@@ -12,7 +12,6 @@ import io.dbfs.proto.BackupTargetRecord;
 import io.dbfs.proto.BackupTargetStatus;
 import io.dbfs.proto.BeginBackupRunRequest;
 import io.dbfs.proto.ContentBackupCommand;
-import io.dbfs.proto.CreateSnapshotReply;
 import io.dbfs.proto.ReportBackupRunRequest;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
@@ -118,7 +117,7 @@ final class ContentBackupCommands {
     private void deleteSnapshot(BackupRun run) {
         for (Snapshot snapshot : transaction.reader().snapshots().visible()) {
             if (snapshot.getKind() == SnapshotKind.SNAPSHOT_BACKUP && snapshot.getRequestId() == run.getId()) {
-                CreateSnapshotReply unused = SnapshotCommands.apply(
+                var _ = SnapshotCommands.apply(
                         transaction.state(),
                         SnapshotCommand.newBuilder()
                                 .setDelete(SnapshotCommand.Delete.newBuilder().addEpochs(snapshot.getEpoch()))

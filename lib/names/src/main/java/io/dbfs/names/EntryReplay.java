@@ -120,7 +120,7 @@ final class EntryReplay {
                         && save(rename.getNewParent(), ownerOf(source), directory -> moveTo(directory, located)));
         if (moved) {
             // The inode that the program replaced may be in another place than the one that has received the source.
-            boolean unused = remove(rename.getNewParent(), rename.getNewName(), decided.getTarget());
+            var _ = remove(rename.getNewParent(), rename.getNewName(), decided.getTarget());
         }
         return moved;
     }

@@ -92,7 +92,7 @@ public final class LeaseCommands {
      */
     static void endAll(Transaction state) {
         for (JournalState open : new NamesReader(state).leases().journals()) {
-            JournalReply unused = new LeaseCommands(state).load(open.getId()).end();
+            var _ = new LeaseCommands(state).load(open.getId()).end();
         }
     }
 

@@ -158,7 +158,7 @@ final class LostAndFound {
     }
 
     private void removeIfEmpty(long parent, ByteString name) {
-        Optional<NameOutcome> unused = changes.execute(NameOperation.newBuilder()
+        var _ = changes.execute(NameOperation.newBuilder()
                 .setRemoveDirectory(
                         RemoveDirectoryOperation.newBuilder().setParent(parent).setName(name)));
     }

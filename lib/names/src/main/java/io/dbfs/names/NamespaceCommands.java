@@ -52,7 +52,7 @@ final class NamespaceCommands {
 
     /** Changes a setting of directories, unless a mount holds a lease on one of them. */
     static NameOutcome configure(Transaction state, NamesCommand command, Operation setting) {
-        return unlessLeased(new NamesTransaction(state, 0), command, (transaction, unused) -> {
+        return unlessLeased(new NamesTransaction(state, 0), command, (transaction, _) -> {
             setting.apply(transaction);
             return NameOutcome.getDefaultInstance();
         });

@@ -55,7 +55,7 @@ final class NameIndexTest {
         try (NamesFixture names = new NamesFixture(FeatureLevel.LOCAL_DECISIONS)) {
             Steps steps = new Steps(names, new SplittableRandom(seed()));
             for (int step = 0; step < OLD_STEPS; step++) {
-                String unused = steps.next();
+                var _ = steps.next();
             }
             names.raiseFeatureLevel();
             assertTrue(progress(names).getComplete());
@@ -71,7 +71,7 @@ final class NameIndexTest {
             try (NamesFixture names = new NamesFixture(FeatureLevel.FIRST)) {
                 Steps steps = new Steps(names, random);
                 for (int step = 0; step < OLD_STEPS; step++) {
-                    String unused = steps.next();
+                    var _ = steps.next();
                 }
                 assertEquals(List.of(), indexKeys(names), "level 0 knows no index");
                 names.raiseFeatureLevel();
@@ -224,28 +224,22 @@ final class NameIndexTest {
 
         String next() {
             names.actAs(random.nextInt(-2, 3), 0);
-            switch (random.nextInt(12)) {
-                case 0 -> {
-                    return unnamed();
-                }
-                case 1 -> {
-                    return transfer();
-                }
+            return switch (random.nextInt(12)) {
+                case 0 -> unnamed();
+                case 1 -> transfer();
                 case 2 -> {
                     String from = name();
                     String to = name();
                     operations.add(names.renameLeavingWhiteout(1, from, 1, to, false));
-                    return "whiteout " + from + " " + to;
+                    yield "whiteout " + from + " " + to;
                 }
-                case 3 -> {
-                    return changeOwner();
-                }
+                case 3 -> changeOwner();
                 default -> {
                     NameOperation.Builder operation = operations.next();
                     add(names.run(operation));
-                    return operation.toString();
+                    yield operation.toString();
                 }
-            }
+            };
         }
 
         private void add(NameOutcome outcome) {

@@ -29,7 +29,7 @@ class NamesErrnoTest {
 
     private record Tree(NamesFixture names, long dir, long inner, long file, long link) {}
 
-    private record Case(String what, Errno expected, Function<Tree, NameOutcome> operation) {
+    record Case(String what, Errno expected, Function<Tree, NameOutcome> operation) {
         @Override
         public String toString() {
             return what + " fails with " + expected;

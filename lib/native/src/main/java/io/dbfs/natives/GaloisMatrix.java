@@ -52,7 +52,7 @@ public final class GaloisMatrix {
 
     public static boolean isAvailable() {
         try {
-            Functions unused = library();
+            var _ = library();
             return true;
         } catch (UnsatisfiedLinkError missing) {
             return false;

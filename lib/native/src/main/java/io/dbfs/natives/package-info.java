@@ -1,5 +1,5 @@
 /**
- * The system calls that Java 17 lacks, such as descriptor passing, shared memory and fscrypt. {@link SystemCalls}
+ * The system calls that the JDK lacks, such as descriptor passing, shared memory and fscrypt. {@link SystemCalls}
  * declares the C functions, and each public class wraps a few of them. Start with {@link LocalFile} for an example.
  */
 @NullMarked

@@ -92,7 +92,7 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
 
     private void schedule(int rounds) {
         if (!closed) {
-            Future<?> unused = reader.schedule(() -> round(rounds), rounds * ROUND_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> _ = reader.schedule(() -> round(rounds), rounds * ROUND_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -53,7 +53,7 @@ public final class HistorySweeper {
         HistoryCommand forget = HistoryCommand.newBuilder()
                 .setForget(ForgetEpochs.newBuilder().addAllEpochs(epochs))
                 .build();
-        CompletableFuture<HistoryOutcome> unused = group.changeHistory(forget).whenComplete((outcome, failure) -> {
+        CompletableFuture<HistoryOutcome> _ = group.changeHistory(forget).whenComplete((outcome, failure) -> {
             if (failure != null) {
                 LOG.info("deleting snapshots failed and will be retried: {}", failure.toString());
             }
@@ -61,7 +61,7 @@ public final class HistorySweeper {
     }
 
     private void sweep() {
-        CompletableFuture<HistoryOutcome> unused = group.changeHistory(SWEEP).whenComplete((outcome, failure) -> {
+        CompletableFuture<HistoryOutcome> _ = group.changeHistory(SWEEP).whenComplete((outcome, failure) -> {
             if (failure == null && outcome.getMore()) {
                 PAUSE.execute(this::sweep);
                 return;

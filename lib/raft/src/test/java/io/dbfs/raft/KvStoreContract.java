@@ -380,21 +380,21 @@ public abstract class KvStoreContract {
 
     private static Mutation randomMutation(Random random, Map<String, String> model) {
         String key = Integer.toString(random.nextInt(300), 6);
-        switch (random.nextInt(10)) {
+        return switch (random.nextInt(10)) {
             case 0 -> {
                 model.keySet().removeIf(other -> other.startsWith(key));
-                return deletePrefix(key);
+                yield deletePrefix(key);
             }
             case 1, 2, 3 -> {
                 model.remove(key);
-                return delete(key);
+                yield delete(key);
             }
             default -> {
                 String value = Integer.toString(random.nextInt());
                 model.put(key, value);
-                return put(key, value);
+                yield put(key, value);
             }
-        }
+        };
     }
 
     private static List<String> listing(Map<String, String> model) {

@@ -4,7 +4,6 @@ import io.dbfs.rpc.wire.PortMemory;
 import io.dbfs.rpc.wire.TransferRate;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
@@ -99,7 +98,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     private void scheduleCheck(ChannelHandlerContext current) {
         if (!checkScheduled) {
             checkScheduled = true;
-            Future<?> unused = current.executor()
+            Future<?> _ = current.executor()
                     .schedule(
                             () -> check(current),
                             connections.limits().stallTimeout().toMillis(),
@@ -107,6 +106,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A buffer with the same contents is another message.
     private void check(ChannelHandlerContext current) {
         checkScheduled = false;
         if (!current.channel().isActive()) {
@@ -196,7 +196,7 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
             isDisconnected = true;
             calls.forEach(ApiCall::giveBack);
             LOG.debug("client {} is disconnected: {}", current.channel().remoteAddress(), reason);
-            ChannelFuture unused = current.channel().close();
+            var _ = current.channel().close();
         }
     }
 }

@@ -90,7 +90,7 @@ public final class ClientNegotiator implements ProtocolNegotiator {
         @Override
         void await(ChannelHandlerContext context) {
             if (context.channel().isActive()) {
-                Future<?> unused = context.executor()
+                Future<?> _ = context.executor()
                         .schedule(() -> encrypt(context), FIRST_BYTE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
             }
         }

@@ -49,14 +49,14 @@ final class OperationHeader implements ClientInterceptor, ServerInterceptor {
         long before = CurrentOperation.set(operation);
         try {
             return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-                /** Runs the method of a unary call. */
+                // Runs the method of a unary call.
                 @Override
                 public void onHalfClose() {
                     CurrentOperation.run(operation, super::onHalfClose);
                 }
             };
         } finally {
-            long unused = CurrentOperation.set(before);
+            var _ = CurrentOperation.set(before);
         }
     }
 }

@@ -69,7 +69,7 @@ final class ServerNegotiator implements ProtocolNegotiator {
                 } else if (isPlain) {
                     Runnable ended =
                             security.plainConnections().add(context.channel().remoteAddress());
-                    ChannelFuture unused = context.channel().closeFuture().addListener(closed -> ended.run());
+                    ChannelFuture _ = context.channel().closeFuture().addListener(closed -> ended.run());
                 }
                 negotiate(context, (isPlain ? plain : tls()).newHandler(grpc));
                 context.fireChannelRead(message);

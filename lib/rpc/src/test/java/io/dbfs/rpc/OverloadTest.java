@@ -40,7 +40,7 @@ final class OverloadTest {
         public void syncChunks(SyncChunksRequest request, StreamObserver<SyncChunksReply> observer) {
             executed.incrementAndGet();
             decided.release();
-            CompletableFuture<Void> unused = permitted.thenRun(() -> {
+            CompletableFuture<Void> _ = permitted.thenRun(() -> {
                 observer.onNext(SyncChunksReply.getDefaultInstance());
                 observer.onCompleted();
             });

@@ -38,7 +38,7 @@ final class PlainPeersTest {
     private int port;
     private Runnable stop = () -> {};
 
-    private enum Transport {
+    enum Transport {
         GRPC,
         WIRE
     }

@@ -11,6 +11,7 @@ import io.dbfs.proto.SyncChunksRequest;
 import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.leader.RemoteCall;
 import io.dbfs.rpc.request.ServedRequest;
+import io.dbfs.testing.Concurrently;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
@@ -136,7 +137,7 @@ class RpcServerTest {
         @Override
         public void syncChunks(SyncChunksRequest request, StreamObserver<SyncChunksReply> observer) {
             ServedRequest.waitFor(() -> "permission");
-            CompletableFuture<Void> unused = permitted.thenRun(() -> {
+            CompletableFuture<Void> _ = permitted.thenRun(() -> {
                 observer.onNext(SyncChunksReply.getDefaultInstance());
                 observer.onCompleted();
             });
@@ -153,7 +154,7 @@ class RpcServerTest {
                 Channels channels = new Channels()) {
             List<CompletableFuture<SyncChunksReply>> replies = Stream.of(
                             channels.control(address), channels.calls(address))
-                    .map(channel -> CompletableFuture.supplyAsync(() -> ChunkControlGrpc.newBlockingStub(channel)
+                    .map(channel -> Concurrently.supply(() -> ChunkControlGrpc.newBlockingStub(channel)
                             .syncChunks(SyncChunksRequest.getDefaultInstance())))
                     .toList();
             WireGrpc.WireBlockingStub asking = WireGrpc.newBlockingStub(channels.control(address));

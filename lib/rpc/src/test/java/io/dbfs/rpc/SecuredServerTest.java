@@ -49,7 +49,7 @@ final class SecuredServerTest {
 
     private RpcServer server;
 
-    private enum Transport {
+    enum Transport {
         GRPC,
         WIRE;
 

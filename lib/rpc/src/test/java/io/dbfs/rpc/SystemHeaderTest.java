@@ -104,8 +104,7 @@ final class SystemHeaderTest {
     private static Status call(RpcServer server, Channels channels, boolean wire) {
         String address = "127.0.0.1:" + server.port();
         try {
-            SyncChunksReply unused = ChunkControlGrpc.newBlockingStub(
-                            wire ? channels.calls(address) : channels.control(address))
+            var _ = ChunkControlGrpc.newBlockingStub(wire ? channels.calls(address) : channels.control(address))
                     .syncChunks(SyncChunksRequest.getDefaultInstance());
             return Status.OK;
         } catch (StatusRuntimeException e) {

@@ -30,7 +30,7 @@ final class Conditions {
 
     private static final float PLACE_COST = 1000;
 
-    private final BooleanQuery.Builder all = new BooleanQuery.Builder().add(new MatchAllDocsQuery(), Occur.FILTER);
+    private final BooleanQuery.Builder all = new BooleanQuery.Builder().add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
 
     private Conditions() {}
 

@@ -119,7 +119,7 @@ public final class Freshness {
         if (!awaitChanges(index, probe(index, asked), deadlineNanos)) {
             return false;
         }
-        boolean unused = index.await(Positions.FAILOVERS, index.failovers().count(), deadlineNanos);
+        var _ = index.await(Positions.FAILOVERS, index.failovers().count(), deadlineNanos);
         return true;
     }
 

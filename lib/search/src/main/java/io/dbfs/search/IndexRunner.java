@@ -95,7 +95,7 @@ public final class IndexRunner<I extends InodeIndex> implements AutoCloseable {
     }
 
     public void start() {
-        Future<?> unused = thread.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Registers the metrics of the index. */

@@ -268,7 +268,7 @@ public final class UsageIndex implements InodeIndex {
                 inode -> orphans.add(inode) && orphans.size() < ORPHANS_CHECKED_MAX);
         checkedOrphan = orphans.size() < ORPHANS_CHECKED_MAX ? 0 : orphans.get(orphans.size() - 1);
         if (orphans.isEmpty()) {
-            return orphans;
+            return List.of();
         }
         try (StateView view = names.view(KvStore.NEWEST)) {
             NamesReader reader = new NamesReader(view);

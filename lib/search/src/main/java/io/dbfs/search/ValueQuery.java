@@ -10,7 +10,7 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.search.ScoreMode;
-import org.apache.lucene.search.Scorer;
+import org.apache.lucene.search.ScorerSupplier;
 import org.apache.lucene.search.TwoPhaseIterator;
 import org.apache.lucene.search.Weight;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +43,8 @@ final class ValueQuery extends Query {
     public Weight createWeight(IndexSearcher searcher, ScoreMode mode, float boost) {
         return new ConstantScoreWeight(this, boost) {
             @Override
-            public Scorer scorer(LeafReaderContext part) throws IOException {
-                return new ConstantScoreScorer(this, score(), mode, checked(part.reader()));
+            public ScorerSupplier scorerSupplier(LeafReaderContext part) throws IOException {
+                return new DefaultScorerSupplier(new ConstantScoreScorer(score(), mode, checked(part.reader())));
             }
 
             @Override

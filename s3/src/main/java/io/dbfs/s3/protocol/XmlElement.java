@@ -102,12 +102,11 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
             StringBuilder text = new StringBuilder();
             List<XmlElement> children = new ArrayList<>();
             for (int event = reader.next(); event != XMLStreamConstants.END_ELEMENT; event = reader.next()) {
-                if (event == XMLStreamConstants.START_ELEMENT) {
-                    children.add(element(depth + 1));
-                } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
-                    text.append(reader.getText());
-                } else if (event == XMLStreamConstants.ENTITY_REFERENCE) {
-                    throw malformed("the document refers to an entity");
+                switch (event) {
+                    case XMLStreamConstants.START_ELEMENT -> children.add(element(depth + 1));
+                    case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> text.append(reader.getText());
+                    case XMLStreamConstants.ENTITY_REFERENCE -> throw malformed("the document refers to an entity");
+                    default -> {}
                 }
             }
             return new XmlElement(name, text.toString(), List.copyOf(children));

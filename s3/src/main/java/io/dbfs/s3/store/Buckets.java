@@ -89,7 +89,7 @@ public final class Buckets {
                     S3Error.INVALID_BUCKET_NAME, "a bucket's name has 3 to 63 lower-case letters, digits, '.' and '-'");
         }
         try {
-            Attributes unused = tree.makePrivateDirectory(root, Name.of(name));
+            var _ = tree.makePrivateDirectory(root, Name.of(name));
         } catch (FsException e) {
             throw e.errno() == Errno.EEXIST ? exists(find(name)) : e;
         }

@@ -47,7 +47,7 @@ record LimitedDirectories(UserTree tree) {
         } catch (FsException e) {
             if (e.errno() == Errno.EDQUOT) {
                 // A repeated copy would find the directory, and leave it private.
-                boolean unused = tree.removeIfEmpty(parent, name, created);
+                var _ = tree.removeIfEmpty(parent, name, created);
             }
             throw e;
         }

@@ -155,7 +155,7 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
      */
     public void complete(List<Part> parts, S3ObjectRecord whole, WriteCondition condition, Runnable progress) {
         long freed = chargedBytes(parts.stream());
-        Validators unused = bucket.tree()
+        Validators _ = bucket.tree()
                 .fileSystem()
                 .quotas()
                 .withCredit(freed, 0, () -> assemble(parts, whole, condition, progress));
@@ -172,7 +172,7 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
             ObjectMetadata metadata = ObjectMetadata.of(tree.xattrs(directory.inode()));
             for (Part part : parts) {
                 // The parts are deleted next, so their owner needs no room for the bytes twice.
-                Part unused = tree.fileSystem().quotas().overdraw(() -> {
+                Part _ = tree.fileSystem().quotas().overdraw(() -> {
                     object.appendPart(part);
                     return part;
                 });

@@ -175,7 +175,7 @@ public record ObjectPermissions(int uid, int gid, int mode, Optional<PosixAcl> a
         if (uid != before.uid || gid != before.gid || mode != before.mode) {
             AttributeChange change =
                     AttributeChange.NONE.withUid(uid).withGid(gid).withMode((inode.mode() & ~ALL) | mode);
-            Attributes unused = tree.fileSystem()
+            Attributes _ = tree.fileSystem()
                     .quotas()
                     .changeOwners(inode, uid, gid, replaced, () -> tree.change(inode, change));
         }

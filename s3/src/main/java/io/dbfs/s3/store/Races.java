@@ -32,7 +32,7 @@ final class Races {
     }
 
     static void retry(Runnable step) {
-        boolean unused = retrying(() -> {
+        boolean _ = retrying(() -> {
             step.run();
             return true;
         });

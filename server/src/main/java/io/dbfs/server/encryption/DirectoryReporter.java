@@ -57,8 +57,7 @@ final class DirectoryReporter implements AutoCloseable {
     }
 
     void start() {
-        ScheduledFuture<?> unused =
-                timer.scheduleWithFixedDelay(this::reportQuietly, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::reportQuietly, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
     private void reportQuietly() {

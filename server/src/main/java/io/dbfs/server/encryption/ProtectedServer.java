@@ -99,7 +99,7 @@ public final class ProtectedServer implements AutoCloseable {
         Running started = starter.start(directory);
         running = started;
         supernode.follow(started.supernodes());
-        CompletableFuture<Void> unused = started.failed().thenAccept(failed::complete);
+        CompletableFuture<Void> _ = started.failed().thenAccept(failed::complete);
         listeners.forEach(started.status());
     }
 

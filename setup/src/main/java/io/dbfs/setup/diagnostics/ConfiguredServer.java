@@ -67,6 +67,6 @@ record ConfiguredServer(String name, ServerAddress address, Path data, List<Path
                 }
             }
         }
-        return servers;
+        return List.copyOf(servers);
     }
 }

@@ -61,7 +61,7 @@ public record HostEvidence(Path config, @Nullable Path logs) {
     private static void addJournal(Bundle bundle) throws IOException {
         Path journal = Files.createTempFile("dbfs-journal", "");
         try {
-            Programs.Result unused = Programs.run(
+            var _ = Programs.run(
                     "sh", "-c", "journalctl --no-pager -n 20000 -u 'dbfs-*' > \"$0\" 2>&1", journal.toString());
             bundle.addFile("logs/journal", journal);
         } finally {
@@ -76,7 +76,8 @@ public record HostEvidence(Path config, @Nullable Path logs) {
         }
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(path -> Stream.of(endings).anyMatch(path.toString()::endsWith))
-                    .sorted(Comparator.comparing((Path path) -> path.toFile().lastModified())
+                    .sorted(Comparator.comparingLong(
+                                    (Path path) -> path.toFile().lastModified())
                             .reversed())
                     .toList();
         }

@@ -54,7 +54,7 @@ final class SystemCheck {
                 found.add(versions(admin));
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static Diagnosis versions(AdminClient admin) {

@@ -55,7 +55,7 @@ public final class AuthorityKeys {
 
     /** An authority of the state with its private key; EIO if this process cannot open it. */
     CertificateAuthority open(AuthorityRecord record) {
-        return opened.computeIfAbsent(record.getKeyHash(), unused -> open(requireGroupKey(), record));
+        return opened.computeIfAbsent(record.getKeyHash(), _ -> open(requireGroupKey(), record));
     }
 
     static CertificateAuthority open(GroupKey groupKey, AuthorityRecord record) {

@@ -91,7 +91,7 @@ public final class ProvisionalCertificate {
      * minute.
      */
     private void storeAuthority() {
-        CompletableFuture<Void> unused = state.snapshot().whenComplete((done, failure) -> {
+        CompletableFuture<Void> _ = state.snapshot().whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.debug("the Raft snapshot with the CA will be retried: {}", failure.toString());
                 awaitsAuthority = true;

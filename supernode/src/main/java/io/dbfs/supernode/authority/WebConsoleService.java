@@ -96,7 +96,7 @@ public final class WebConsoleService extends WebConsoleGrpc.WebConsoleImplBase
         state.replies()
                 .send(
                         "get the audit log",
-                        CompletableFuture.completedFuture(request).thenApplyAsync(unused -> readAuditLog(), reader),
+                        CompletableFuture.completedFuture(request).thenApplyAsync(_ -> readAuditLog(), reader),
                         GetAuditLogReply.getDefaultInstance(),
                         client);
     }

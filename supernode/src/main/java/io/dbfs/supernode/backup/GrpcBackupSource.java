@@ -44,7 +44,7 @@ final class GrpcBackupSource implements BackupSource {
         for (String address : supernodes) {
             Leader candidate = new Server(channels, "supernode " + address, address);
             try {
-                GetStatusReply unused = status(candidate);
+                var _ = status(candidate);
                 return new GrpcBackupSource(candidate, channels);
             } catch (FsException failure) {
                 failures.add(failure.getMessage());

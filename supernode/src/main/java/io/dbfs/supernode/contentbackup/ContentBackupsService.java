@@ -216,7 +216,7 @@ public final class ContentBackupsService extends ContentBackupsGrpc.ContentBacku
     }
 
     private static void logFailure(CompletableFuture<?> change) {
-        CompletableFuture<?> unused = change.whenComplete((done, failure) -> {
+        CompletableFuture<?> _ = change.whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.info(
                         "the record of a content backup was not updated, which will be retried: {}",

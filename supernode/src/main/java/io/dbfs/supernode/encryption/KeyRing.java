@@ -196,8 +196,7 @@ public final class KeyRing {
         for (NodeKeysRecord record : state.readHere(names -> names.security().retiringNodeKeys())) {
             ticksUntilScan.set(0);
             if (!isListed(record.getMember()).orElse(true)) {
-                CompletableFuture<Void> unused = change(
-                                EncryptionChange.newBuilder().setDeleteNode(record))
+                CompletableFuture<Void> _ = change(EncryptionChange.newBuilder().setDeleteNode(record))
                         .whenComplete((done, failure) -> {
                             if (failure == null) {
                                 LOG.info("destroyed the key of {}", record.getMember());

@@ -14,7 +14,6 @@ import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.ExportInfo;
 import io.dbfs.proto.ExportRecord;
 import io.dbfs.proto.ExportRules;
-import io.dbfs.proto.Inode;
 import io.dbfs.proto.RemoveExportCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
@@ -69,7 +68,7 @@ final class ExportRequests {
 
     private static void requireRange(String range) {
         try {
-            AddressRange unused = AddressRange.parse(range);
+            var _ = AddressRange.parse(range);
         } catch (IllegalArgumentException e) {
             throw new FsException(Errno.EINVAL, String.valueOf(e.getMessage()), e);
         }
@@ -83,13 +82,13 @@ final class ExportRequests {
                 "a path that begins with /");
         InodeId current = InodeId.ROOT;
         for (ByteString name : names(path)) {
-            Inode unused = names.directory(current);
+            var _ = names.directory(current);
             Optional<EntryRecord> entry = names.entry(current, name);
             current = entry.map(found -> new InodeId(found.getInode()))
                     .orElseThrow(() -> new FsException(
                             Errno.ENOENT, "there is no directory " + path.toStringUtf8() + " (create it first)"));
         }
-        Inode unused = names.directory(current);
+        var _ = names.directory(current);
         return current;
     }
 

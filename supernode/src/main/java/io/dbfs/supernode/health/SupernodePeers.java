@@ -47,7 +47,7 @@ public final class SupernodePeers {
     }
 
     private void ask(String address) {
-        CompletableFuture<Void> unused = query.ask(address).handle((status, failure) -> {
+        CompletableFuture<Void> _ = query.ask(address).handle((status, failure) -> {
             answers.put(address, failure == null ? received(status) : SILENT);
             return null;
         });

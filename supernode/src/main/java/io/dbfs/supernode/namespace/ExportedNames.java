@@ -76,7 +76,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
             method.accept(request, client);
             return;
         }
-        CompletableFuture<Void> unused = state.readAt(
+        CompletableFuture<Void> _ = state.readAt(
                         epoch, 0, names -> check.apply(holder.get().in(names), names, request))
                 .handle((admitted, failure) -> {
                     if (failure == null) {

@@ -266,8 +266,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             recalls.restartable(journal.getId());
         }
         if (diskExhausted.getAsBoolean()) {
-            CompletableFuture<Void> unused =
-                    recalls.recall(names.leases(), names.leases().heldBy(journal.getId()));
+            var _ = recalls.recall(names.leases(), names.leases().heldBy(journal.getId()));
         }
         return journal;
     }
@@ -333,7 +332,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     }
 
     private void inBackground(LeaseCommand.Builder command, String description) {
-        CompletableFuture<JournalReply> unused = state.lease(command).whenComplete((reply, failure) -> {
+        CompletableFuture<JournalReply> _ = state.lease(command).whenComplete((reply, failure) -> {
             if (failure != null) {
                 LOG.warn("{} failed and will be retried: {}", description, failure.toString());
             }

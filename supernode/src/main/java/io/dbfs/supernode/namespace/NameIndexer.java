@@ -39,7 +39,7 @@ public final class NameIndexer {
             return;
         }
         busy.set(true);
-        CompletableFuture<Void> unused = extend(COMMANDS).handle((all, failure) -> {
+        CompletableFuture<Void> _ = extend(COMMANDS).handle((all, failure) -> {
             if (failure != null) {
                 LOG.warn("indexing names of the previous release will continue later: {}", failure.toString());
             } else if (all) {

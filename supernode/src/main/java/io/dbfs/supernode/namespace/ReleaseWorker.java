@@ -51,7 +51,7 @@ public final class ReleaseWorker implements ReleasePause {
         for (RegisteredCluster cluster : state.readHere(NamesReader::clusters)) {
             ClusterId id = new ClusterId(cluster.getId());
             if (busy.add(id)) {
-                CompletableFuture<Void> unused = CompletableFuture.completedFuture(id)
+                CompletableFuture<Void> _ = CompletableFuture.completedFuture(id)
                         .thenCompose(this::releaseAll)
                         .whenComplete((done, failure) -> {
                             busy.remove(id);

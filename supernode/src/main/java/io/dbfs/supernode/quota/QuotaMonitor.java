@@ -90,7 +90,7 @@ public final class QuotaMonitor {
     }
 
     private void remove(QuotaSubject directory) {
-        CompletableFuture<SetQuotaReply> unused = state.setQuota(SetQuotaRequest.newBuilder()
+        CompletableFuture<SetQuotaReply> _ = state.setQuota(SetQuotaRequest.newBuilder()
                         .setSubject(directory)
                         .setBytes(0)
                         .setInodes(0)

@@ -138,7 +138,7 @@ public final class MirrorPairs {
         }
         for (ClusterPair pair : state.readHere(NamesReader::clusterPairs)) {
             if (pair.getStopping()) {
-                CompletableFuture<Void> unused = follow(pair).handle((next, failure) -> {
+                CompletableFuture<Void> _ = follow(pair).handle((next, failure) -> {
                     if (failure != null) {
                         LOG.info(
                                 "changing the cluster that serves {} will be retried: {}",
@@ -165,7 +165,7 @@ public final class MirrorPairs {
                 .setCluster(lost)
                 .setChange(MirrorChange.FAIL)
                 .build();
-        CompletableFuture<Void> unused = change(request).handle((reply, failure) -> {
+        CompletableFuture<Void> _ = change(request).handle((reply, failure) -> {
             if (failure == null) {
                 LOG.warn("cluster {} has been unreachable for {}: failing over to its mirror", lost, silence);
             } else if (irreplaceable.add(lost)) {

@@ -92,7 +92,7 @@ public final class SystemIdAssigner {
     }
 
     private static void logFailure(CompletableFuture<?> assignment) {
-        CompletableFuture<?> unused = assignment.exceptionally(failure -> {
+        CompletableFuture<?> _ = assignment.exceptionally(failure -> {
             LOG.info("assigning the system id failed and will be retried: {}", failure.toString());
             return null;
         });

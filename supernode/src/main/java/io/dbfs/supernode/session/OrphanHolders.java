@@ -86,7 +86,7 @@ public final class OrphanHolders {
             return;
         }
         List<InodeId> free = state.readHere(this::collectFree);
-        CompletableFuture<Void> unused = delete(free).handle((deleted, failure) -> {
+        CompletableFuture<Void> _ = delete(free).handle((deleted, failure) -> {
             if (failure != null) {
                 LOG.debug("deleting {} orphans failed and is retried: {}", free.size(), failure.toString());
             }

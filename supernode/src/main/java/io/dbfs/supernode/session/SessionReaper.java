@@ -46,7 +46,7 @@ public final class SessionReaper {
             return;
         }
         LOG.info("ending session {} of {} on {}", id, session.getMountPoint(), session.getHost());
-        CompletableFuture<Void> unused = end(id).whenComplete((ended, failure) -> {
+        CompletableFuture<Void> _ = end(id).whenComplete((ended, failure) -> {
             ending.remove(id);
             if (failure != null) {
                 LOG.warn("ending session {} failed and will be retried: {}", id, failure.toString());

@@ -70,7 +70,7 @@ final class BackupScheduleTest {
 
     private StoredBackup create(BackupDirectory directory, Instant time) throws IOException {
         BackupSpace space =
-                new BackupSpace(Optional.empty(), RESERVE_BYTES, unused -> new DiskSpace(DISK_BYTES, freeBytes()));
+                new BackupSpace(Optional.empty(), RESERVE_BYTES, _ -> new DiskSpace(DISK_BYTES, freeBytes()));
         BackupHeader header = BackupHeader.newBuilder()
                 .setGroup(GroupNames.SUPERNODE)
                 .addGroups(GroupNames.SUPERNODE)

@@ -65,7 +65,7 @@ class HealthMonitorTest {
     @Test
     void errorsComeFirst() {
         wrong = List.of(new Finding(HealthCode.NODE_SILENT, "node a", "silent"), dead("c"), dead("b"));
-        List<HealthFinding> unused = check(Duration.ZERO);
+        var _ = check(Duration.ZERO);
         assertEquals(
                 List.of("node b", "node c", "node a"),
                 check(Duration.ofMinutes(1)).stream()

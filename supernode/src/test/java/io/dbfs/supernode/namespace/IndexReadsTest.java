@@ -53,7 +53,7 @@ class IndexReadsTest {
     void theLastPageSaysSo() {
         try (LocalGroup group = group(FeatureLevel.NEWEST)) {
             SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
-            long unused = make(state, ROOT, "a") + make(state, ROOT, "b") + make(state, ROOT, "c");
+            var _ = make(state, ROOT, "a") + make(state, ROOT, "b") + make(state, ROOT, "c");
             ListOwnedRequest.Builder request = ListOwnedRequest.newBuilder().setLimit(2);
             ListOwnedReply first = state.readHere(names -> IndexReads.listOwned(names, request.build()));
             assertEquals(2, first.getNamesCount());
@@ -87,7 +87,7 @@ class IndexReadsTest {
         try (LocalGroup group = group(FeatureLevel.FIRST)) {
             SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
             state.openSession(SessionRecord.getDefaultInstance()).join();
-            long unused = make(state, ROOT, "a") + make(state, ROOT, "b");
+            var _ = make(state, ROOT, "a") + make(state, ROOT, "b");
             state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
             assertFalse(state.indexNames(1).join());
             FsException failure = assertFails(

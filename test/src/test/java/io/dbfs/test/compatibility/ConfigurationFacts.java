@@ -71,7 +71,7 @@ final class ConfigurationFacts {
         Facts facts = new Facts();
         for (String option : MOUNT_OPTIONS) {
             try {
-                MountOptions unused = MountOptions.parse(option);
+                var _ = MountOptions.parse(option);
                 facts.add(option, "accepted");
             } catch (MountException e) {
                 facts.add(option, "rejected with " + e.getMessage());

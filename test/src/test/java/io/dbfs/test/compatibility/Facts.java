@@ -40,7 +40,7 @@ final class Facts {
             throw new IllegalArgumentException(
                     "invalid subject: " + subject + " (expected: no colon followed by a space)");
         }
-        bySubject.computeIfAbsent(subject, unused -> new TreeSet<>()).add(fact);
+        bySubject.computeIfAbsent(subject, _ -> new TreeSet<>()).add(fact);
     }
 
     /** Adds something that a user of the subject must provide. */

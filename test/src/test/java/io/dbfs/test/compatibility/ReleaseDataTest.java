@@ -25,6 +25,7 @@ import io.dbfs.raft.log.LogRecord;
 import io.dbfs.raft.log.SegmentLog;
 import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
+import io.dbfs.search.NameStore;
 import io.dbfs.server.LocalSystem;
 import io.dbfs.test.compatibility.ReleaseFixture.Mounted;
 import io.dbfs.test.harness.Await;
@@ -36,7 +37,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +122,15 @@ final class ReleaseDataTest {
                     TIMEOUT,
                     () -> dbfs("find", "--name", "moved", "--fresh", "--at", SECURED_GATEWAY)
                             .contains("/later/sub/moved"));
+        }
+    }
+
+    /** A server would rebuild an index that it cannot read, and could not answer searches until then. */
+    @Test
+    void theSearchIndexOpensWithItsNames() throws IOException {
+        Path index = unpackAsRoot("0.3.0").resolve("data/supernode/search");
+        try (NameStore store = new NameStore(FSDirectory.open(index))) {
+            assertTrue(store.names() > 0, "the index has names");
         }
     }
 

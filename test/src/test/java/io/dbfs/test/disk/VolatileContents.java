@@ -2,7 +2,6 @@ package io.dbfs.test.disk;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.AttributeChange;
-import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
@@ -54,7 +53,7 @@ final class VolatileContents {
             return;
         }
         Pages reverted = reverted(inode, random);
-        Attributes unused = disk.setAttributes(
+        var _ = disk.setAttributes(
                 Caller.ROOT, inode, Optional.empty(), AttributeChange.NONE.withSizeBytes(reverted.sizeBytes()));
         HandleId handle = disk.open(Caller.ROOT, inode, READ_WRITE).handle();
         reverted.pages()
@@ -108,7 +107,7 @@ final class VolatileContents {
     private ByteString read(InodeId inode, long offset, long sizeBytes) {
         byte[] bytes = new byte[(int) Math.min(PAGE_BYTES, sizeBytes - offset)];
         HandleId handle = disk.open(Caller.ROOT, inode, 0).handle();
-        int unused = disk.read(inode, handle, offset, ByteBuffer.wrap(bytes));
+        var _ = disk.read(inode, handle, offset, ByteBuffer.wrap(bytes));
         disk.release(inode, handle);
         return ByteString.copyFrom(bytes);
     }

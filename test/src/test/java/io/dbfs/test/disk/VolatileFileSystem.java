@@ -167,7 +167,7 @@ final class VolatileFileSystem extends ForwardingFileSystem {
         }
         Created created = super.create(caller, parent, name, mode, flags);
         if (!exists) {
-            Entry unused = made(parent, name, created.entry());
+            var _ = made(parent, name, created.entry());
         }
         return created;
     }

@@ -136,7 +136,7 @@ final class VolatileNames {
                     ? disk.makeDirectory(Caller.ROOT, directory, name, old.mode())
                     : disk.link(Caller.ROOT, old.inode(), directory, name);
             InodeId inode = entry.attributes().inode();
-            Attributes unused = disk.setAttributes(
+            var _ = disk.setAttributes(
                     Caller.ROOT,
                     inode,
                     Optional.empty(),
@@ -148,7 +148,7 @@ final class VolatileNames {
     }
 
     private void retain(InodeId inode) {
-        FileSystem.Entry unused = disk.lookupSelf(Caller.ROOT, inode);
+        var _ = disk.lookupSelf(Caller.ROOT, inode);
         references.merge(inode, 1, Integer::sum);
     }
 

@@ -187,7 +187,8 @@ public final class DbfsCommand {
                 "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
                 "-Xmx" + heapMegabytes + "m",
                 "-XX:MaxDirectMemorySize=256m",
-                "-Dfile.encoding=UTF-8",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dsun.jnu.encoding=UTF-8",
                 "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true"));
         command.addAll(classes);

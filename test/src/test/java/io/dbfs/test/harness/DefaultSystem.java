@@ -2,14 +2,12 @@ package io.dbfs.test.harness;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.tree.SnapshotAdmin;
-import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.common.security.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * The system that test classes share. It is what {@code dbfs init} and {@code dbfs join} set up on three hosts: three
@@ -29,7 +27,7 @@ public final class DefaultSystem implements AutoCloseable {
                     deployment.supernodeAddresses(),
                     Duration.ofMinutes(2),
                     deployment.security().open(Role.ADMIN))) {
-                List<Rule> unused = admin.snapshots().setSchedule(SnapshotAdmin.DEFAULT_SCHEDULE);
+                var _ = admin.snapshots().setSchedule(SnapshotAdmin.DEFAULT_SCHEDULE);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

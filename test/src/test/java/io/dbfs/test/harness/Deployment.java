@@ -103,7 +103,7 @@ public final class Deployment implements AutoCloseable {
     public static Deployment startWithSettings(Path directory, int nodes, UnaryOperator<String> settings)
             throws IOException {
         Deployment deployment = new Deployment(directory, 1, List.of(), nodes, List.of(), true);
-        List<Server> unused = deployment.system.addCluster("main", nodes, settings);
+        var _ = deployment.system.addCluster("main", nodes, settings);
         return started(deployment);
     }
 
@@ -111,7 +111,7 @@ public final class Deployment implements AutoCloseable {
     static Deployment startWithS3(Path directory) throws IOException {
         Deployment deployment = new Deployment(directory, 3, List.of(), 0, List.of(), true);
         String s3 = "s3: " + YamlAddresses.value(TestPorts.nextLoopback());
-        List<Server> unused = deployment.system.addCluster("main", 3, node -> node.equals("main1") ? s3 : "");
+        List<Server> _ = deployment.system.addCluster("main", 3, node -> node.equals("main1") ? s3 : "");
         return started(deployment);
     }
 

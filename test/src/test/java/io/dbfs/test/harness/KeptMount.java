@@ -145,7 +145,7 @@ public final class KeptMount implements AutoCloseable {
 
     @Override
     public void close() {
-        Shell.Result unused = Shell.tryRun(home, TIMEOUT, """
+        var _ = Shell.tryRun(home, TIMEOUT, """
                 for pid in $(cat pids); do [[ ! /proc/$pid/cwd -ef . ]] || kill -KILL $pid || true; done
                 fusermount3 -uz mnt
                 """);

@@ -148,7 +148,7 @@ public final class NetworkHost implements AutoCloseable {
     public void spawn(String log, String... arguments) throws IOException {
         ProcessBuilder process = DbfsCommand.builder(SERVER_HEAP_MEGABYTES, List.of(arguments));
         process.command().addAll(0, enter());
-        Process unused = process.redirectErrorStream(true)
+        var _ = process.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve(log + ".log").toFile()))
                 .start();

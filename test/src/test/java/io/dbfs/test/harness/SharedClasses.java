@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -71,7 +70,7 @@ final class SharedClasses {
             // If several test JVMs start at once, one creates the archive and the others wait for it.
             try (FileChannel lock =
                     FileChannel.open(Path.of(kept + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                FileLock unused = lock.lock();
+                var _ = lock.lock();
                 if (!Files.exists(Path.of(kept))) {
                     create(Path.of(kept), jars);
                 }

@@ -1,5 +1,6 @@
 package io.dbfs.test.harness;
 
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ public final class SyncedWriter implements AutoCloseable {
         log = scratch.resolve("acknowledged");
         stop = scratch.resolve("stop");
         Path source = Files.writeString(scratch.resolve("writer.py"), PROGRAM);
-        program = CompletableFuture.supplyAsync(() -> {
+        program = Concurrently.supply(() -> {
             Shell.Result result =
                     Shell.tryRun(directory, TIMEOUT, "/usr/bin/python3 '" + source + "' '" + log + "' '" + stop + "'");
             return result.status() == 0 ? "" : result.output();
@@ -125,6 +126,6 @@ public final class SyncedWriter implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        String unused = stop();
+        var _ = stop();
     }
 }

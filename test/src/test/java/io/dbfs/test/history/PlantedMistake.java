@@ -217,7 +217,7 @@ enum PlantedMistake {
 
         @Override
         public void unlink(Caller caller, InodeId parent, Name name) {
-            Entry unused = lookup(caller, parent, name);
+            var _ = lookup(caller, parent, name);
             CompletableFuture<Void> unusedEnd = CompletableFuture.runAsync(
                     () -> super.unlink(caller, parent, name),
                     CompletableFuture.delayedExecutor(DELAY_MILLIS, TimeUnit.MILLISECONDS));

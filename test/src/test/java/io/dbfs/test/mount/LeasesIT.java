@@ -9,6 +9,7 @@ import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.Concurrently;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,8 +61,8 @@ final class LeasesIT {
 
     private void anArchiveIsSeenInOrderWhileItIsExtracted(Path holder, Path other) throws IOException {
         Shell.run(holder, "git init -q extracted");
-        CompletableFuture<String> tar = CompletableFuture.supplyAsync(
-                () -> Shell.run(holder, "tar -C extracted -xf '" + scratch + "/origin.tar'"));
+        CompletableFuture<String> tar =
+                Concurrently.supply(() -> Shell.run(holder, "tar -C extracted -xf '" + scratch + "/origin.tar'"));
         do {
             for (String reader :
                     List.of("ls -R", "find .", "grep -rc 1 . || test $? = 1", "git status --porcelain -uall")) {

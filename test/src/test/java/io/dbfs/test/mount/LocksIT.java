@@ -7,6 +7,7 @@ import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.InProcessMount;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,13 +131,13 @@ final class LocksIT {
     @Test
     void aLockOutlivesItsLeader() {
         run(": > $A/four");
-        CompletableFuture<String> holder = CompletableFuture.supplyAsync(
+        CompletableFuture<String> holder = Concurrently.supply(
                 () -> run("flock -x $A/four bash -c 'touch locked4; while [ ! -e release4 ]; do sleep 0.1; done'"));
         run("until_there locked4");
         var leader = deployment.leadingNode();
         leader.kill();
         run("! flock -n -x $B/four true");
-        CompletableFuture<String> waiter = CompletableFuture.supplyAsync(() -> run("flock -x $B/four true"));
+        CompletableFuture<String> waiter = Concurrently.supply(() -> run("flock -x $B/four true"));
         run("touch release4");
         holder.join();
         waiter.join();

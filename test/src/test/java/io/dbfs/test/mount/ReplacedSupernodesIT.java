@@ -11,6 +11,7 @@ import io.dbfs.test.harness.Digests;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class ReplacedSupernodesIT {
         try (Deployment deployment = Deployment.start(scratch, 1, 3)) {
             Path mounted = deployment.mount();
             String first = deployment.supernodeAddresses().get(0);
-            CompletableFuture<String> work = CompletableFuture.supplyAsync(() -> Shell.run(mounted, WORK));
+            CompletableFuture<String> work = Concurrently.supply(() -> Shell.run(mounted, WORK));
             deployment.awaitFile("started");
 
             String second = deployment.startSupernode("second");

@@ -9,6 +9,7 @@ import io.dbfs.test.harness.Digests;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ final class ServerFailureTest {
      * Writes until the server has been killed and for two more rounds, then reads everything back. The argument is a
      * local directory for the signals between the program and the test.
      */
+    @SuppressWarnings("InlineFormatString") // The text is too long for its method.
     private static final String WORK = """
             round=0
             work() {
@@ -79,8 +81,7 @@ final class ServerFailureTest {
 
     private void workWhileKilling(Supplier<ServerProcess> victim) throws IOException {
         Path directory = Files.createTempDirectory(writer.path(), "failure");
-        CompletableFuture<String> work =
-                CompletableFuture.supplyAsync(() -> Shell.run(directory, WORK.formatted(signals)));
+        CompletableFuture<String> work = Concurrently.supply(() -> Shell.run(directory, WORK.formatted(signals)));
         try {
             Await.until(
                     "the program has started",

@@ -90,7 +90,7 @@ final class SeveralSystemsIT {
                 "watch @/second/only --no-follow"
             })
     void aPathInsideAMountSelectsItsSystem(String line) {
-        String unused = output(line);
+        var _ = output(line);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.Descriptors;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
+import io.dbfs.testing.Concurrently;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,10 +63,9 @@ final class SplitBrainIT {
                         "the mirror has the files", SOON, () -> isCopied(kept, "/file") && isCopied(kept, "/other"));
 
                 cut.run("ip link set eth0 down");
-                CompletableFuture<Void> replaced = CompletableFuture.runAsync(
-                        () -> kept.dbfs("cluster", "fail", "first", "--supernodes", SUPERNODE));
-                CompletableFuture<Void> written =
-                        CompletableFuture.runAsync(() -> assertOk(here, "write f 0 5 n", "fsync f"));
+                CompletableFuture<Void> replaced =
+                        Concurrently.run(() -> kept.dbfs("cluster", "fail", "first", "--supernodes", SUPERNODE));
+                CompletableFuture<Void> written = Concurrently.run(() -> assertOk(here, "write f 0 5 n", "fsync f"));
                 String stale = lastRead(there, written);
                 assertTrue(stale.startsWith("E"), stale);
                 replaced.join();

@@ -61,7 +61,7 @@ public final class MetricNames {
             JsonArray targets = panel.getAsJsonObject().getAsJsonArray("targets");
             for (JsonElement target : targets == null ? new JsonArray() : targets) {
                 String expression = target.getAsJsonObject().get("expr").getAsString();
-                JsonObject unused = prometheus.query(
+                var _ = prometheus.query(
                         expression.replace("$__rate_interval", "1m").replace("$instance", ".*"));
             }
         }

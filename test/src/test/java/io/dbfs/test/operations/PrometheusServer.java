@@ -6,7 +6,7 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,7 +117,8 @@ public final class PrometheusServer implements AutoCloseable {
     }
 
     private String get(String path) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) new URL("http://" + address + path).openConnection();
+        HttpURLConnection connection = (HttpURLConnection)
+                URI.create("http://" + address + path).toURL().openConnection();
         connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
         connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
         try (var answer = connection.getInputStream()) {

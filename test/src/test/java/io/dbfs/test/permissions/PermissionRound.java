@@ -77,7 +77,7 @@ final class PermissionRound {
                     changes.add(Action.CHMOD);
                 }
                 for (Action change : changes) {
-                    boolean unused = prepare(next(change).by(User.ROOT).with(change, creation.path()));
+                    var _ = prepare(next(change).by(User.ROOT).with(change, creation.path()));
                 }
             }
         }

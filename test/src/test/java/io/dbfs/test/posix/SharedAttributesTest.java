@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.test.posix.libc.LibC;
 import io.dbfs.test.posix.libc.User;
+import io.dbfs.testing.Concurrently;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,7 +42,7 @@ final class SharedAttributesTest {
     private static void checkEachChmod(Pair pair, String name, Runnable change) {
         LibC user = LibC.as(User.ALICE);
         AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> changes = Concurrently.run(() -> {
             while (!done.get()) {
                 change.run();
             }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.Concurrently;
 import io.dbfs.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,10 +54,9 @@ final class SharedFileTest {
         System.out.println("tailed file: seed " + seed);
         Files.create(pair.here().at("log"));
         pair.awaitThere("log");
-        CompletableFuture<Void> tail =
-                CompletableFuture.runAsync(() -> tail(pair.there().at("log")));
+        CompletableFuture<Void> tail = Concurrently.run(() -> tail(pair.there().at("log")));
         CompletableFuture<Void> look =
-                CompletableFuture.runAsync(() -> lookAgain(pair.there().at("log")));
+                Concurrently.run(() -> lookAgain(pair.there().at("log")));
         log(pair.here().at("log"), new Random(seed));
         tail.get(3, TimeUnit.MINUTES);
         look.get(3, TimeUnit.MINUTES);

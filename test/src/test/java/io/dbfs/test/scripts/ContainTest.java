@@ -24,6 +24,7 @@ final class ContainTest {
     private static final Path LIB = Path.of("").toAbsolutePath().resolveSibling("scripts/lib");
 
     /** $1: a name that its processes, mounts and network namespaces carry. */
+    @SuppressWarnings("InlineFormatString") // The text is too long for its method.
     private static final String RUN = """
         . '%1$s/packages.sh'
         . '%1$s/contain.sh'

@@ -107,7 +107,7 @@ final class HostileClientsIT {
 
     private static void assertEnds(Socket client) throws IOException {
         try (client) {
-            long unused = client.getInputStream().transferTo(OutputStream.nullOutputStream());
+            var _ = client.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (SocketTimeoutException e) {
             throw e;
         } catch (SocketException e) {

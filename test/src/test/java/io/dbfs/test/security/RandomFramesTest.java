@@ -110,7 +110,7 @@ final class RandomFramesTest {
                 out.write(damaged(frame(kind)));
             }
             client.shutdownOutput();
-            long unused = client.getInputStream().transferTo(OutputStream.nullOutputStream());
+            var _ = client.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (SocketTimeoutException | ConnectException e) {
             throw e;
         } catch (IOException e) {

@@ -10,7 +10,6 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
-import io.dbfs.proto.DrainReply;
 import io.dbfs.proto.DrainRequest;
 import io.dbfs.proto.FinalizeUpgradeRequest;
 import io.dbfs.proto.MembersGrpc;
@@ -103,7 +102,7 @@ final class SecuredUsersIT {
 
     private static String read(FilesClient client, String path) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        FileInfo unused = client.download(bytes(path), 0, bytes, received -> {});
+        FileInfo _ = client.download(bytes(path), 0, bytes, received -> {});
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
@@ -143,7 +142,7 @@ final class SecuredUsersIT {
             user("remove", "carol");
             Await.until("the gateway refuses a removed user", Duration.ofMinutes(5), () -> {
                 try {
-                    FileInfo unused = carol.stat(bytes("/carols"), true);
+                    var _ = carol.stat(bytes("/carols"), true);
                     return false;
                 } catch (StatusRuntimeException e) {
                     return e.getStatus().getCode() == Status.Code.PERMISSION_DENIED;
@@ -252,7 +251,7 @@ final class SecuredUsersIT {
 
     private static String drainNobody(Role role, String node) throws IOException {
         try (Channels channels = new Channels(security.open(role))) {
-            DrainReply unused = MembersGrpc.newBlockingStub(channels.control(node))
+            var _ = MembersGrpc.newBlockingStub(channels.control(node))
                     .withDeadlineAfter(1, TimeUnit.MINUTES)
                     .drain(DrainRequest.newBuilder().setNodeId(99).build());
             return "done";

@@ -111,7 +111,7 @@ final class StorageDriverIT {
             for (RegistrationStatus status : List.of(
                     RegistrationStatus.newBuilder().setPluginRegistered(true).build(),
                     RegistrationStatus.newBuilder().setError("too old").build())) {
-                var unused = kubelet.registration().notifyRegistrationStatus(status);
+                var _ = kubelet.registration().notifyRegistrationStatus(status);
             }
         }
     }
@@ -204,7 +204,7 @@ final class StorageDriverIT {
 
     @Test
     void anEarlierVolumeGetsItsQuotaOnlyByExpansion() {
-        var unused = caller.create("earlier", 0);
+        var _ = caller.create("earlier", 0);
         Path volume = deployment.mount().resolve("volumes/earlier");
         Shell.run(volume, "setfattr -n trusted.dbfs.volume -v 4096 .");
         assertEquals(4096, caller.create("earlier", 4096).getCapacityBytes());
@@ -252,7 +252,7 @@ final class StorageDriverIT {
         PublishVolumeRequest.Builder request =
                 VolumeCaller.publication(volume, scratch.resolve(target).toString());
         request.getVolumeCapabilityBuilder().getMountBuilder().setVolumeMountGroup(group);
-        var unused = caller.node().nodePublishVolume(request.build());
+        var _ = caller.node().nodePublishVolume(request.build());
     }
 
     @Test

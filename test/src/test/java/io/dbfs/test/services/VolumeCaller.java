@@ -93,19 +93,19 @@ public final class VolumeCaller implements AutoCloseable {
     }
 
     public void delete(String volume) {
-        var unused = controller()
+        var _ = controller()
                 .deleteVolume(
                         DeleteVolumeRequest.newBuilder().setVolumeId(volume).build());
     }
 
     void publish(String volume, Path target, boolean readOnly) {
-        var unused = node().nodePublishVolume(publication(volume, target.toString())
+        var _ = node().nodePublishVolume(publication(volume, target.toString())
                 .setReadonly(readOnly)
                 .build());
     }
 
     void unpublish(String volume, Path target) {
-        var unused = node().nodeUnpublishVolume(UnpublishVolumeRequest.newBuilder()
+        var _ = node().nodeUnpublishVolume(UnpublishVolumeRequest.newBuilder()
                 .setVolumeId(volume)
                 .setTargetPath(target.toString())
                 .build());
@@ -142,6 +142,6 @@ public final class VolumeCaller implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
-        var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

@@ -133,7 +133,7 @@ final class VolumeSnapshotsIT {
     @Test
     void badRequestsAreRefused() {
         fill("plain", "true");
-        VolumeSnapshot unused = ready("taken", "plain");
+        var _ = ready("taken", "plain");
         refused(INVALID_ARGUMENT, () -> snapshot("", "plain"));
         refused(INVALID_ARGUMENT, () -> snapshot("x", ""));
         refused(INVALID_ARGUMENT, () -> deleteSnapshot(""));
@@ -211,7 +211,7 @@ final class VolumeSnapshotsIT {
         assertEquals(List.of(), listed("interrupted"));
         refused(NOT_FOUND, () -> create("x", 0, fromSnapshot("interrupted")));
         deleteSnapshot("interrupted");
-        Volume unused = cloned("resumed", GIB, fromVolume("large"));
+        var _ = cloned("resumed", GIB, fromVolume("large"));
         assertEquals(MANY_FILES + "\n", in("resumed", "cat * | sort -u | wc -l"));
         Await.until(
                 "the incomplete clones are deleted",
@@ -333,7 +333,7 @@ final class VolumeSnapshotsIT {
     }
 
     private static void deleteSnapshot(String id) {
-        var unused = caller.controller()
+        var _ = caller.controller()
                 .deleteSnapshot(DeleteVolumeSnapshotRequest.newBuilder()
                         .setSnapshotId(id)
                         .build());

@@ -16,6 +16,7 @@ import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import io.dbfs.test.harness.TwoClusterSystem;
+import io.dbfs.testing.Concurrently;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class SnapshotsIT {
             for (Supplier<ServerProcess> victim : victims) {
                 ServerProcess leader = victim.get();
                 // The kill overlaps with the first snapshots, which may therefore fail.
-                CompletableFuture<Void> killed = CompletableFuture.runAsync(leader::kill);
+                CompletableFuture<Void> killed = Concurrently.run(leader::kill);
                 int wanted = syncedBefore.size() + 15;
                 Await.until("15 more snapshots", PATIENCE.multipliedBy(2), () -> {
                     long synced = relay.awaitStep();
@@ -119,7 +120,7 @@ final class SnapshotsIT {
         Path work = Files.createDirectory(mount.resolve("ordered"));
         Shell.run(work, "mkdir objects; echo > log; sync log");
         CompletableFuture<Shell.Result> writer =
-                CompletableFuture.supplyAsync(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
+                Concurrently.supply(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
                 n=0
                 until [ -e stop ]; do n=$((n + 1)); echo > objects/$n && echo $n >> log || exit 1; done
                 """));
@@ -152,7 +153,7 @@ final class SnapshotsIT {
                 git commit -q --allow-empty -m first
                 """);
         CompletableFuture<Shell.Result> writers =
-                CompletableFuture.supplyAsync(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
+                Concurrently.supply(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
                 fill() {
                   until [ -e stop ]; do
                     for i in $(seq 10); do echo 'begin; insert into t values (randomblob(30000)); insert into t values (randomblob(900)); commit;'; done | sqlite3 -bail "$1" || exit 1

@@ -156,8 +156,8 @@ final class Gateway implements AutoCloseable {
 
     Reply s3(String method, String resource, ByteString body) {
         journal.trace(method + " " + resource);
-        Path sent = site.file(Thread.currentThread().getId() + ".sent");
-        Path received = site.file(Thread.currentThread().getId() + ".received");
+        Path sent = site.file(Thread.currentThread().threadId() + ".sent");
+        Path received = site.file(Thread.currentThread().threadId() + ".received");
         try {
             Files.write(sent, body.toByteArray());
             Files.write(received, new byte[0]);

@@ -43,7 +43,7 @@ final class SqliteDatabase {
     void step(Program program, ClientMount mount) {
         long start = System.nanoTime();
         try {
-            boolean unused = tryCheck(program, mount);
+            var _ = tryCheck(program, mount);
             long row = lastRow.incrementAndGet();
             if (execute(program, mount, "insert into rows values(" + row + ", randomblob(500))")
                     .isPresent()) {

@@ -128,7 +128,7 @@ final class ChunkRecovery implements AutoCloseable {
         require(id);
         if (folders.mayBeTorn(id)) {
             try {
-                int unused = WholeChunkReader.verify(files.find(id), bytes -> {});
+                int _ = WholeChunkReader.verify(files.find(id), bytes -> {});
                 folders.verified(id);
             } catch (FsException e) {
                 if (e.errno() == Errno.EIO) {

@@ -326,7 +326,7 @@ public final class FileChunkStore implements ChunkStore {
         try (file) {
             file.force(false);
         }
-        int unused = WholeChunkReader.verify(new ChunkFiles.Sealed(id, written, files.unsealed(id)), bytes -> {});
+        int _ = WholeChunkReader.verify(new ChunkFiles.Sealed(id, written, files.unsealed(id)), bytes -> {});
         ChunkFiles.Sealed damaged = files.find(id);
         boolean replaces = Files.exists(damaged.path());
         long before =

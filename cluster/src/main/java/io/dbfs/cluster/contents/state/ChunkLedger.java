@@ -261,7 +261,7 @@ public final class ChunkLedger {
 
     private void evaluateEncoded(ChunkId chunk, ChunkRecord.Builder record, int wanted) {
         // The target is still recorded, because it applies again when the chunk is decoded.
-        int unused = targets.update(chunk, record, wanted, wanted);
+        var _ = targets.update(chunk, record, wanted, wanted);
         EncodedHealth health = EncodedHealth.of(state.cluster(), record, state::node);
         stripes.count(record, Optional.of(health.state()));
         moveQueue(chunk, record, health.waitsAt());
@@ -360,7 +360,7 @@ public final class ChunkLedger {
             return;
         }
         List<Integer> rest = new ArrayList<>(record.getReplicasList());
-        rest.remove(at);
+        rest.remove(/* index */ at);
         record.clearReplicas().addAllReplicas(rest);
         removeDamaged(record, node);
         ContentsTables.ON_NODE.remove(state.changes(), new NodeChunk(node, chunk));

@@ -147,7 +147,7 @@ public final class ExtentMap {
             }
             return key.end() < to || (andNext && key.end() == to);
         });
-        return found;
+        return List.copyOf(found);
     }
 
     private void cut(List<ExtentRecord> near, long from, long to) {

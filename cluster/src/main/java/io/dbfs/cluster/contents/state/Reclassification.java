@@ -6,7 +6,6 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.StorageClasses;
-import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ChunkReview;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.ExtentRecord;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Changes the number of replicas of a cluster or of files. A change is only recorded at first, and {@link #advance} applies it to
@@ -154,7 +152,7 @@ public final class Reclassification {
         });
         for (ChunkId chunk : outdated) {
             // The ledger evaluates every record that it has loaded.
-            Optional<ChunkRecord.Builder> unused = state.chunks().find(chunk);
+            var _ = state.chunks().find(chunk);
         }
         if (review.getVisited() < end) {
             cluster.clearReview();

@@ -2,12 +2,10 @@ package io.dbfs.cluster.contents.state;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
-import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.FileRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Adds the files and chunks that were stored below feature level 2 to the lists of what to pack and compact. */
 public final class SpaceIndex {
@@ -62,7 +60,7 @@ public final class SpaceIndex {
         });
         for (ChunkId chunk : missing) {
             // The ledger classifies every record that it has loaded.
-            Optional<ChunkRecord.Builder> unused = state.chunks().find(chunk);
+            var _ = state.chunks().find(chunk);
         }
         return visited[0] < VISITED_MAX;
     }

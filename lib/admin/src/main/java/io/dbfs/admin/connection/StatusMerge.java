@@ -14,7 +14,7 @@ import java.util.Set;
 public final class StatusMerge {
     private static final Comparator<GetStatusReply> BEST = Comparator.comparing(
                     (GetStatusReply reply) -> Refusals.refused(reply.getRefusal()))
-            .thenComparing(reply -> reply.hasStateAgeMillis() ? reply.getStateAgeMillis() : Long.MAX_VALUE);
+            .thenComparingLong(reply -> reply.hasStateAgeMillis() ? reply.getStateAgeMillis() : Long.MAX_VALUE);
 
     private StatusMerge() {}
 

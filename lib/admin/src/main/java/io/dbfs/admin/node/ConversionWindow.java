@@ -23,7 +23,7 @@ record ConversionWindow(Consumer<Duration> maintain) {
 
     /** An unavailable cluster repairs nothing, so the next renewal is soon enough. */
     void renew() {
-        boolean unused = attempt(LENGTH);
+        var _ = attempt(LENGTH);
     }
 
     /** Waits for the cluster, because a repeated command would skip the encrypted node and leave the window open. */

@@ -196,7 +196,7 @@ public record EncryptionAdmin(SystemAccess access) {
     }
 
     private EncryptionView await(Predicate<EncryptionView> condition, Duration maxWait) {
-        boolean unused = Polling.await(
+        boolean _ = Polling.await(
                 () -> current(access::statusFromLeader)
                         .map(EncryptionView::of)
                         .filter(condition)
@@ -218,6 +218,6 @@ public record EncryptionAdmin(SystemAccess access) {
     }
 
     private <Q> void call(MethodDescriptor<Q, EncryptionReply> method, Q request) {
-        EncryptionReply unused = access.encrypted().supernode(method, request);
+        var _ = access.encrypted().supernode(method, request);
     }
 }

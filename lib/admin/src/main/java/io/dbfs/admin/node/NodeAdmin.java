@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 public record NodeAdmin(SystemAccess access) {
     /** The nodes that may have metadata come last, so that their host keeps its vote if a disk cannot be drained. */
     public static final Comparator<ClusterNode> DEPARTURE_ORDER =
-            Comparator.comparing(node -> node.listed().getRecord().getDisk().getChunksOnly() ? 0 : 1);
+            Comparator.comparingInt(node -> node.listed().getRecord().getDisk().getChunksOnly() ? 0 : 1);
 
     /** The nodes of the selected clusters. */
     public List<ClusterNode> list() {

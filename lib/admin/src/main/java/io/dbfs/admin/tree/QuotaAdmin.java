@@ -16,7 +16,6 @@ import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
-import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.rpc.leader.RemoteCall;
 import io.grpc.MethodDescriptor;
@@ -87,7 +86,7 @@ public record QuotaAdmin(SystemAccess access) {
 
     /** Sets both limits, where 0 means none, and does not wait for the mounts. */
     public void setWithoutWaiting(QuotaSubject subject, long bytes, long inodes) {
-        SetQuotaReply unused = call(
+        var _ = call(
                 QuotasGrpc.getSetQuotaMethod(),
                 SetQuotaRequest.newBuilder()
                         .setSubject(subject)

@@ -146,7 +146,7 @@ public record ReplicaCountAdmin(SystemAccess access) {
         boolean[] found = {isLowered.test(directory)};
         if (recursive && !found[0]) {
             try (Progress.Step step = progress.start("entries checked", 0)) {
-                long unused = DirectoryBatches.visit(
+                long _ = DirectoryBatches.visit(
                         directory.getId(),
                         PolicyAdmin.BATCH,
                         (parent, cookie) -> {

@@ -66,10 +66,7 @@ public final class DirectIo {
         }
     }
 
-    /**
-     * Uses reflection, because compilers newer than Java 17 warn about this class, and the warning cannot be
-     * suppressed.
-     */
+    /** Uses reflection, because the compiler warns about this class, and the warning cannot be suppressed. */
     private static Optional<OpenOption> directOption() {
         try {
             Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");

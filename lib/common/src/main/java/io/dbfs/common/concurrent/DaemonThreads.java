@@ -1,5 +1,6 @@
 package io.dbfs.common.concurrent;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,11 @@ public final class DaemonThreads {
     /** Runs a task on a thread of its own. */
     public static void start(String name, Runnable task) {
         create(name, task).start();
+    }
+
+    /** Returns an executor that starts a thread for each task, so that the tasks may block. */
+    public static Executor executor(String name) {
+        return task -> start(name, task);
     }
 
     /** A thread that is not started yet. */

@@ -64,7 +64,7 @@ public final class CurrentOperation {
         try {
             task.run();
         } finally {
-            long unused = set(before);
+            var _ = set(before);
         }
     }
 }

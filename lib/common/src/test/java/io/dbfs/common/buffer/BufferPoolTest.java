@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.testing.Concurrently;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ final class BufferPoolTest {
     void aReleaseWakesWhoeverWaitsForRoom() throws Exception {
         List<ByteBuffer> lent = pollAll(pool, LARGE);
         assertFalse(pool.awaitRoom(1, 0));
-        CompletableFuture<Boolean> room = CompletableFuture.supplyAsync(() -> awaitRoom(2 * LARGE));
+        CompletableFuture<Boolean> room = Concurrently.supply(() -> awaitRoom(2 * LARGE));
         pool.release(lent.remove(0));
         assertFalse(pool.awaitRoom(2 * LARGE, 0));
         pool.release(lent.remove(0));
@@ -109,7 +110,7 @@ final class BufferPoolTest {
         List<CompletableFuture<Void>> users = new ArrayList<>();
         for (int user = 1; user <= 4; user++) {
             int mark = user;
-            users.add(CompletableFuture.runAsync(() -> use(mark)));
+            users.add(Concurrently.run(() -> use(mark)));
         }
         users.forEach(CompletableFuture::join);
         assertTrue(pool.allocatedBytes() <= LIMIT);

@@ -3,6 +3,7 @@ package io.dbfs.common.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.dbfs.testing.Concurrently;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ final class CurrentOperationTest {
         CompletableFuture<String> seen = new CompletableFuture<>();
         CurrentOperation.run(0xabL, () -> {
             Runnable task = CurrentOperation.carry(() -> seen.complete(CurrentOperation.text()));
-            CompletableFuture.runAsync(task).join();
+            Concurrently.run(task).join();
         });
         assertEquals("00000000000000ab", seen.join());
         assertEquals("", CurrentOperation.text());

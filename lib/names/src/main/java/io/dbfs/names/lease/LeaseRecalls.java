@@ -158,8 +158,7 @@ public final class LeaseRecalls {
         }
         news.forEach(future -> future.complete(null));
         CompletableFuture<Void> all = CompletableFuture.allOf(returns.values().toArray(CompletableFuture[]::new));
-        CompletableFuture<Void> unused =
-                all.thenRun(() -> returns.keySet().forEach(holder -> holder.barriers.remove(id)));
+        CompletableFuture<Void> _ = all.thenRun(() -> returns.keySet().forEach(holder -> holder.barriers.remove(id)));
         return all;
     }
 

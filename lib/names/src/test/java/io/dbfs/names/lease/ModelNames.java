@@ -66,7 +66,7 @@ final class ModelNames {
         ModelNames names = new ModelNames();
         MACHINE.upgrade(names.state, FeatureLevel.FIRST);
         // Random operations guess low ids. No program can know the id of an inode that another mount has not shipped.
-        var unused = names.apply(
+        var _ = names.apply(
                 NamesCommand.newBuilder()
                         .setReserveInodes(ReserveInodesCommand.newBuilder().setCount(100)),
                 ReservedInodes.getDefaultInstance());
@@ -144,7 +144,7 @@ final class ModelNames {
     }
 
     void endSession(long session) {
-        var unused = apply(
+        var _ = apply(
                 NamesCommand.newBuilder()
                         .setEndSession(EndSessionCommand.newBuilder().setSession(session)),
                 EndSessionOutcome.getDefaultInstance());

@@ -139,7 +139,7 @@ final class ModelSupernode {
     /** If not, the request is repeated after the recall, unless the leader changes before. */
     private boolean isFree(Collection<Long> conflicts, Runnable request) {
         if (!conflicts.isEmpty()) {
-            var unused = recalls.recall(table(), conflicts)
+            var _ = recalls.recall(table(), conflicts)
                     .thenRun(() -> simulation.after(simulation.random.nextInt(1, 5), request));
         }
         return conflicts.isEmpty();
@@ -158,7 +158,7 @@ final class ModelSupernode {
                 .setPartial(simulation.oneIn(3))
                 .build();
         JournalReply reply = refusing(() -> {
-            JournalState unused = recalls.renew(table(), journal);
+            var _ = recalls.renew(table(), journal);
             if (recalls.isCoolingDown(lease)) {
                 throw new FsException(Errno.EBUSY);
             }
@@ -205,7 +205,7 @@ final class ModelSupernode {
                 .build());
         CompletableFuture<Void> news = leader.news(journal);
         simulation.after(waits && !renewed.hasRefusal() ? LeaseTimes.POLL.toMillis() : 0, () -> news.complete(null));
-        var unused = news.thenRun(() -> answer.accept(
+        var _ = news.thenRun(() -> answer.accept(
                 renewed.toBuilder().addAllRecalled(leader.recalled(journal)).build()));
     }
 

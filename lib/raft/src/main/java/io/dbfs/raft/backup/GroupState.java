@@ -62,7 +62,7 @@ final class GroupState implements Closeable {
     public void close() {
         if (needsClose) {
             needsClose = false;
-            ReadStateReply unused = read(ReadStateRequest.newBuilder().setClose(true));
+            var _ = read(ReadStateRequest.newBuilder().setClose(true));
         }
     }
 

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.machine.BatchCommand;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
@@ -62,7 +63,8 @@ final class JRaftGroup implements ReplicatedGroup {
     /** The attempts take 30 s in total, which is several times the longest election timeout. */
     private static final int RESET_ATTEMPTS = 300;
 
-    private static final Executor RESET_PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+    private static final Executor RESET_PAUSE =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, DaemonThreads.executor("reset-peers"));
 
     private static final int SNAPSHOT_ATTEMPTS_MAX = 200;
     private static final long SNAPSHOT_RETRY_MILLIS = 50;

@@ -312,7 +312,7 @@ public final class JRaftGroups implements AutoCloseable {
 
         @Override
         public void execute(Runnable task) {
-            Future<?> unused = ThreadPoolsFactory.runInThread(NO_GROUP, task);
+            var _ = ThreadPoolsFactory.runInThread(NO_GROUP, task);
         }
 
         @Override

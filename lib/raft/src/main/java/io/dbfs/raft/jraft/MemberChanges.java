@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.raft.jraft.peer.Peers;
 import io.dbfs.raft.jraft.peer.ProtectedNodeOptions;
@@ -38,7 +39,8 @@ final class MemberChanges {
     /** The wait for new voters, in election timeouts. Those that exceed it count as behind for as long again. */
     private static final int CATCH_UP_TIMEOUTS = 10;
 
-    private static final Executor AFTER_PERIOD = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_PERIOD =
+            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, DaemonThreads.executor("member-changes"));
 
     /** New voters that took too long, and when they were given up. */
     private record Overdue(List<PeerId> peers, long atNanos) {}

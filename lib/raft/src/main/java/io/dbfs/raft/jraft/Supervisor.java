@@ -365,7 +365,7 @@ final class Supervisor {
 
     private void later(Duration delay, Runnable task) {
         try {
-            ScheduledFuture<?> unused = thread.schedule(
+            ScheduledFuture<?> _ = thread.schedule(
                     () -> {
                         if (!closed) {
                             attempt(task);

@@ -138,7 +138,7 @@ public final class RocksKvStore implements DurableKvStore {
                 throw used.failure("compact", e);
             }
         } finally {
-            boolean unused = setCompaction(null);
+            var _ = setCompaction(null);
             options.close();
             used.release();
         }

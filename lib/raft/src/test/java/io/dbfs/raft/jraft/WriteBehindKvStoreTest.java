@@ -12,6 +12,7 @@ import io.dbfs.machine.StateView;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.DurableMemoryStore;
 import io.dbfs.raft.KvStoreContract;
+import io.dbfs.testing.Concurrently;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,7 +114,7 @@ final class WriteBehindKvStoreTest extends KvStoreContract {
     void concurrentReadersSeeExactlyTheStateOfTheirIndex() throws Exception {
         commit(1, value(1));
         CountDownLatch reads = new CountDownLatch(1);
-        CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> reading = Concurrently.run(() -> {
             reads.countDown();
             for (long seen = 0; seen < COMMITS; ) {
                 long told = store.appliedIndex();

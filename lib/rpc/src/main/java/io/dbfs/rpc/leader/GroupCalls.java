@@ -296,7 +296,7 @@ public final class GroupCalls {
     /** Any reply counts, even an error. A stopped process or a failed host sends none. */
     private boolean repliesToProbe(String server) {
         try {
-            Object unused = RemoteCall.probe().send(channels.apply(server), PROBE_NANOS);
+            var _ = RemoteCall.probe().send(channels.apply(server), PROBE_NANOS);
             return true;
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();

@@ -73,7 +73,7 @@ public final class GroupLogs {
         synchronized (this) {
             if (!refreshes) {
                 refreshes = true;
-                Future<?> unused = timer.scheduleWithFixedDelay(
+                Future<?> _ = timer.scheduleWithFixedDelay(
                         this::refreshLater, REFRESH_SECONDS, REFRESH_SECONDS, TimeUnit.SECONDS);
             }
         }

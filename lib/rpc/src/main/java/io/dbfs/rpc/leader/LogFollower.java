@@ -94,7 +94,7 @@ public final class LogFollower implements AutoCloseable {
 
     @GuardedBy("this")
     private void retryLater() {
-        Future<?> unused = timer.schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = timer.schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Requests the next reply after the consumer has processed the last one. */

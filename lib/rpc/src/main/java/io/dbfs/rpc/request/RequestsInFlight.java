@@ -38,7 +38,7 @@ public final class RequestsInFlight {
      * @param caller its connection's attributes
      */
     public ServedRequest begin(String kind, Attributes caller) {
-        int first = (int) Thread.currentThread().getId() * DISTANCE;
+        int first = (int) Thread.currentThread().threadId() * DISTANCE;
         for (int at = first; at < first + TRIES; at++) {
             int place = at & PLACES - 1;
             if (places.getPlain(place) == null) {

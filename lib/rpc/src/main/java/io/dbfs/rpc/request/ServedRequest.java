@@ -55,7 +55,7 @@ public final class ServedRequest {
         try {
             work.run();
         } finally {
-            ServedRequest unused = enter(before);
+            var _ = enter(before);
         }
     }
 

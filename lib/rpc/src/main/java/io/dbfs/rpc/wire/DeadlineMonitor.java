@@ -53,7 +53,7 @@ final class DeadlineMonitor {
         long due = CLOCK.getAsLong() + delay;
         for (long next = NEXT.get(); next == NONE || due - next < 0; next = NEXT.get()) {
             if (NEXT.compareAndSet(next, due)) {
-                ScheduledFuture<?> unused = TIMER.schedule(() -> check(due), delay, TimeUnit.NANOSECONDS);
+                ScheduledFuture<?> _ = TIMER.schedule(() -> check(due), delay, TimeUnit.NANOSECONDS);
                 return;
             }
         }

@@ -120,6 +120,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
         return overduePossible ? OVERDUE_PERIOD.toMillis() : 0;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Each channel has one key.
     private void ready(SelectionKey key) {
         if (key == accepts) {
             accept();

@@ -153,7 +153,7 @@ final class ServedConnection implements PortMemory.Peer {
         service = found;
         // Rechecked, since the service may have been removed concurrently, before this connection was visible to the
         // removal.
-        if (found == null || services.apply(found.kind()) != found) {
+        if (found == null || !isServedBy(services.apply(found.kind()))) {
             return null;
         }
         socket.endFrame();
@@ -228,7 +228,8 @@ final class ServedConnection implements PortMemory.Peer {
         return state.get() == State.IDLE ? idleSinceNanos : Long.MAX_VALUE;
     }
 
-    boolean isServedBy(WireService candidate) {
+    @SuppressWarnings("ReferenceEquality") // A service is identified by its instance.
+    boolean isServedBy(@Nullable WireService candidate) {
         return service == candidate;
     }
 

@@ -172,7 +172,7 @@ public final class WireConnection implements Closeable {
         boolean isEarly = system.isNew() && kind != WireKind.RAFT;
         String own = isEarly ? "" : system.id();
         if (SystemIdentity.conflict(own, claimedSystem)) {
-            IOException unused = system.refuseClient(remoteAddress().orElse(null), claimedSystem);
+            var _ = system.refuseClient(remoteAddress().orElse(null), claimedSystem);
         } else if (!isEarly) {
             return true;
         }

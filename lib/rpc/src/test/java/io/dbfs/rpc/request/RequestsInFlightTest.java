@@ -47,7 +47,7 @@ final class RequestsInFlightTest {
     private record Cost(long blocked, long waited, long bytes) {
         static Cost now() {
             ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
-            var thread = threads.getThreadInfo(Thread.currentThread().getId());
+            var thread = threads.getThreadInfo(Thread.currentThread().threadId());
             return new Cost(
                     thread.getBlockedCount(), thread.getWaitedCount(), threads.getCurrentThreadAllocatedBytes());
         }
@@ -70,7 +70,7 @@ final class RequestsInFlightTest {
                 costs.add(threads.submit(() -> {
                     // Classes are loaded under locks.
                     serve(1);
-                    Cost unused = Cost.now();
+                    var _ = Cost.now();
                     Cost before = Cost.now();
                     serve(REQUESTS);
                     Cost after = Cost.now();

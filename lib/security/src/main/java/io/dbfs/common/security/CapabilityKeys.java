@@ -111,7 +111,7 @@ public final class CapabilityKeys {
 
     /** Fails with EAGAIN if there is no key. */
     public void requireAny() {
-        List<Signer> unused = requireKeys();
+        var _ = requireKeys();
     }
 
     private List<Signer> requireKeys() {

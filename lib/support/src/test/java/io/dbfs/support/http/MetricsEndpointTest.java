@@ -14,7 +14,7 @@ import io.dbfs.common.security.TransportSecurity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.HttpsURLConnection;
@@ -129,8 +129,9 @@ final class MetricsEndpointTest {
     }
 
     private static HttpURLConnection open(MetricsEndpoint endpoint, String scheme, String path) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) new URL(scheme + "://127.0.0.1:" + endpoint.port() + path).openConnection();
+        HttpURLConnection connection = (HttpURLConnection) URI.create(scheme + "://127.0.0.1:" + endpoint.port() + path)
+                .toURL()
+                .openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         return connection;

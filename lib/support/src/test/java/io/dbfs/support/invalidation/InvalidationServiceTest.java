@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.WatchReply;
 import io.dbfs.proto.WatchRequest;
+import io.dbfs.testing.Concurrently;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +83,7 @@ final class InvalidationServiceTest {
             OneAtATime replies = new OneAtATime();
             StreamObserver<WatchRequest> requests = service.watch(replies);
             CyclicBarrier together = new CyclicBarrier(2);
-            CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> {
+            CompletableFuture<Void> stopping = Concurrently.run(() -> {
                 await(together);
                 service.close();
             });

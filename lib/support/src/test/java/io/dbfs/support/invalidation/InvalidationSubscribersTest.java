@@ -146,7 +146,7 @@ final class InvalidationSubscribersTest {
         assertEquals(List.of(), only().getEntriesList());
         told.clear();
         limited.subscribeToNames(1);
-        CompletableFuture<Void> unused = subscribers.namesChanged(List.of(5L), List.of(entry("a")), List.of(), THERE);
+        var _ = subscribers.namesChanged(List.of(5L), List.of(entry("a")), List.of(), THERE);
         assertEquals(List.of(entry("a")), only().getEntriesList());
     }
 
@@ -204,7 +204,7 @@ final class InvalidationSubscribersTest {
         RequestsInFlight requests = new RequestsInFlight(() -> nowNanos);
         ServedRequest request = requests.begin("write", Attributes.EMPTY);
         ServedRequest.run(request, () -> {
-            CompletableFuture<Void> unused = subscribers.contentsChanged(List.of(FILE), THERE);
+            var _ = subscribers.contentsChanged(List.of(FILE), THERE);
         });
         nowNanos += TimeUnit.SECONDS.toNanos(2);
         SlowRequest slow = requests.slow(caller -> "").get(0);
@@ -474,7 +474,7 @@ final class InvalidationSubscribersTest {
         assertTrue(chmodWaits(1, 0));
         assertTrue(chmodWaits(FILE, 1));
         assertFalse(chmodWaits(FILE, 2));
-        CompletableFuture<Void> unused = subscribers.namesChanged(List.of(FILE), List.of(entry("a")), List.of(), THERE);
+        var _ = subscribers.namesChanged(List.of(FILE), List.of(entry("a")), List.of(), THERE);
         assertTrue(chmodWaits(FILE, 2));
     }
 

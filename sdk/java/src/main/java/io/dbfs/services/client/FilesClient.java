@@ -330,7 +330,7 @@ public final class FilesClient implements AutoCloseable {
             return new ByteArrayInputStream(part, skipped, part.length - skipped);
         };
         // This is usually the gateway that received the previous part.
-        FileInfo unused = new Uploader(gateways, source, transfer(id), gateways.address(), copied -> {}, !last).run();
+        FileInfo _ = new Uploader(gateways, source, transfer(id), gateways.address(), copied -> {}, !last).run();
     }
 
     /**

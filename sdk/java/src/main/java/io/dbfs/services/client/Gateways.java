@@ -93,7 +93,7 @@ final class Gateways implements AutoCloseable {
 
     /** Selects a responsive gateway for a call that must not be repeated. */
     void findAnswering() {
-        FileInfo unused = call(stub -> stub.stat(
+        FileInfo _ = call(stub -> stub.stat(
                 StatRequest.newBuilder().setPath(ByteString.copyFromUtf8("/")).build()));
     }
 

@@ -59,6 +59,7 @@ final class EntriesProcessor extends NodeRequestProcessor<AppendEntriesRequest> 
         return replica.handleAppendEntriesRequest(request, done);
     }
 
+    @SuppressWarnings("ReferenceEquality") // A restarted replica is another instance.
     private boolean hasRoom(NodeImpl node, AppendEntriesRequest request) {
         return taken.compute(
                         request.getGroupId() + "/" + request.getPeerId(),

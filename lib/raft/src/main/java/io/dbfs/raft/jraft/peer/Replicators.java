@@ -63,7 +63,7 @@ public final class Replicators {
         if (replicators != null) {
             PeerId peer = Peers.peer(endpoint.toString());
             // On another thread: this takes JRaft's locks, for which the thread that receives replies must not wait.
-            Future<?> unused = RpcUtils.runInThread(() -> replicators.checkReplicator(peer, true));
+            Future<?> _ = RpcUtils.runInThread(() -> replicators.checkReplicator(peer, true));
         }
     }
 }

@@ -56,7 +56,7 @@ final class RaftSnapshotDownload extends SnapshotCopier {
 
     private void delayRetry() {
         try {
-            boolean unused = cancelled.await(retryDelay.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = cancelled.await(retryDelay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -126,7 +126,7 @@ final class RemoteRaftSnapshot {
                 .setCount(count)
                 .setReadPartly(true)
                 .build();
-        var unused = client.getFile(
+        var _ = client.getFile(
                 Peers.peer(leader).getEndpoint(),
                 request,
                 (int) PIECE_TIMEOUT.toMillis(),

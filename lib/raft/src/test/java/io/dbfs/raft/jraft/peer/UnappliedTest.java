@@ -3,6 +3,7 @@ package io.dbfs.raft.jraft.peer;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.testing.Concurrently;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ final class UnappliedTest {
             taken++;
         }
         long next = taken + 1L;
-        CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(() -> admit(next, Duration.ofMinutes(1)));
+        CompletableFuture<Boolean> waiting = Concurrently.supply(() -> admit(next, Duration.ofMinutes(1)));
         applied.set(taken);
         assertTrue(waiting.get(60, TimeUnit.SECONDS));
     }
