@@ -105,8 +105,16 @@ cut_power() {
   umount -l "$place/$1/root"
 }
 
+# check_system_calls HOST: no unit's filter has killed a process. systemd would restart it, so other checks can miss that.
+check_system_calls() {
+  local journal
+  journal=$(on "$1" journalctl --no-pager -o cat _PID=1)
+  ! grep -m 1 'status=31/SYS' <<<"$journal" || die "$program: $1: a process made a system call that its unit forbids"
+}
+
 # lose HOST: cuts the power of a machine and deletes its disk.
 lose() {
+  check_system_calls "$1"
   cut_power "$1"
   rm -rf "${place:?}/$1"
 }
