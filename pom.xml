@@ -54,9 +54,8 @@
     <!-- Builds of the same commit give the same jars. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <grpc.version>1.86.0</grpc.version>
-    <protobuf.version>4.37.1</protobuf.version>
-    <!-- Generated code needs a runtime that is at least as new as protoc, and programs that use the SDK can get this one from gRPC. -->
-    <protoc.version>3.25.9</protoc.version>
+    <!-- The release that gRPC uses. Programs that use the SDK can have it too, and classes compiled for protobuf 4 fail with it. -->
+    <protobuf.version>3.25.9</protobuf.version>
     <lucene.version>10.6.1</lucene.version>
     <prometheus.version>1.10.0</prometheus.version>
     <junit.version>6.1.3</junit.version>
@@ -196,7 +195,7 @@
         <plugin>
           <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId><version>0.6.1</version>
           <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${protoc.version}:exe:${os.detected.classifier}</protocArtifact>
+            <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
             <!-- Otherwise every build regenerates these sources and recompiles all modules. -->
             <checkStaleness>true</checkStaleness>
             <pluginId>grpc-java</pluginId>

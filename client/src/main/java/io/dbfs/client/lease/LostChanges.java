@@ -80,12 +80,7 @@ final class LostChanges {
             if (operation.hasSetXattr()) {
                 operation.getSetXattrBuilder().clearValue();
             }
-            LOG.warn(
-                    "lost: {}",
-                    TextFormat.printer()
-                            .emittingSingleLine(true)
-                            .printToString(operation)
-                            .strip());
+            LOG.warn("lost: {}", TextFormat.shortDebugString(operation));
             Arrays.stream(pending.changed()).forEach(this::note);
         }
         // The root is included so that syncfs(2) reports the loss.
