@@ -6,7 +6,7 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>dbfs-native</artifactId>
   <name>DBFS native</name>
-  <description>The few system calls that Java 17 lacks.</description>
+  <description>The few system calls that the JDK lacks.</description>
   <dependencies>
     <dependency><groupId>com.github.jnr</groupId><artifactId>jnr-ffi</artifactId></dependency>
   </dependencies>
