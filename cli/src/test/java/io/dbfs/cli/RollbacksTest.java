@@ -151,6 +151,22 @@ final class RollbacksTest {
     }
 
     @Test
+    void aLostChunkIsListedWithTheNameOfItsNode() throws Exception {
+        restoreTheRecordOfADeletedChunk();
+
+        String report = system.attempt("status", "--lost").out();
+        assertTrue(report.contains("damaged or missing on a "), report);
+    }
+
+    private void restoreTheRecordOfADeletedChunk() throws Exception {
+        system.put("/deleted", LARGE);
+        system.backUp();
+        system.files("rm", "/deleted");
+        Await.until("the chunk is deleted", () -> system.chunks("a").isEmpty());
+        system.restore(SUPERNODE, "a");
+    }
+
+    @Test
     void theFilesThatWereDeletedSinceTheBackupOfARestoredSupernodeAreListed() throws Exception {
         system.put("/intact", "small");
         system.put("/deleted", LARGE);

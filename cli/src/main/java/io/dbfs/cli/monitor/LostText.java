@@ -83,10 +83,14 @@ public final class LostText {
         return damaged + (damaged.isEmpty() || unreachable.isEmpty() ? "" : "; ") + unreachable;
     }
 
-    private static String nodes(String what, List<Integer> nodes) {
+    private static String nodes(String what, List<LostReport.Node> nodes) {
         return nodes.isEmpty()
                 ? ""
-                : what + nodes.stream().map(node -> "n" + node).collect(Collectors.joining(" "));
+                : what + nodes.stream().map(LostReport.Node::name).collect(Collectors.joining(", "));
+    }
+
+    private static List<Integer> ids(List<LostReport.Node> nodes) {
+        return nodes.stream().map(LostReport.Node::id).toList();
     }
 
     /** The component names of these records are the format: they may be added, but not changed or removed. */
@@ -97,8 +101,8 @@ public final class LostText {
                                 chunk.cluster(),
                                 chunk.id(),
                                 chunk.length(),
-                                chunk.damagedOn(),
-                                chunk.silentOn(),
+                                ids(chunk.damagedOn()),
+                                ids(chunk.silentOn()),
                                 chunk.files().stream()
                                         .map(inode -> new FileView(Long.toUnsignedString(inode), lost.pathsOf(inode)))
                                         .toList()))

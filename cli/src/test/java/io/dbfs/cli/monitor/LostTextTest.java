@@ -13,11 +13,14 @@ import org.junit.jupiter.api.Test;
 
 /** Lost chunks as text and as JSON. */
 class LostTextTest {
+    private static final LostReport.Node A = new LostReport.Node(1, "a-disk1");
+    private static final LostReport.Node B = new LostReport.Node(2, "b-disk1");
+    private static final LostReport.Node C = new LostReport.Node(3, "c-disk1");
     private static final LostReport LOST = new LostReport(
             List.of(
                     new LostReport.Chunk(
-                            "first", "000000000000000a", 8_388_608, List.of(1, 2), List.of(), List.of(12L)),
-                    new LostReport.Chunk("first", "000000000000000b", 10, List.of(1), List.of(3), List.of(12L, -1L))),
+                            "first", "000000000000000a", 8_388_608, List.of(A, B), List.of(), List.of(12L)),
+                    new LostReport.Chunk("first", "000000000000000b", 10, List.of(A), List.of(C), List.of(12L, -1L))),
             Map.of(12L, List.of("/a/b", "/a/<c>")),
             true);
 
@@ -27,10 +30,11 @@ class LostTextTest {
         assertTrue(
                 text.lines()
                         .anyMatch(line -> line.contains("000000000000000a")
-                                && line.contains("damaged or missing on n1 n2")
+                                && line.contains("damaged or missing on a-disk1, b-disk1")
                                 && line.contains("/a/b, /a/<c>")),
                 text);
-        assertTrue(text.lines().anyMatch(line -> line.contains("unreachable: n3") && line.contains("no name")), text);
+        assertTrue(
+                text.lines().anyMatch(line -> line.contains("unreachable: c-disk1") && line.contains("no name")), text);
         assertEquals(
                 "chunks lost: 2, in 2 files",
                 LostText.summary(LOST).substring(0, "chunks lost: 2, in 2 files".length()));
@@ -38,7 +42,7 @@ class LostTextTest {
 
     @Test
     void aChunkThatOnlySnapshotsContainHasItsOwnRemedy() {
-        LostReport.Chunk chunk = new LostReport.Chunk("first", "a", 10, List.of(1), List.of(), List.of());
+        LostReport.Chunk chunk = new LostReport.Chunk("first", "a", 10, List.of(A), List.of(), List.of());
         String summary = LostText.summary(new LostReport(List.of(chunk), Map.of(), true));
         assertTrue(summary.endsWith("run dbfs fsck to find the snapshots that contain them"), summary);
     }

@@ -10,12 +10,15 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ListLostReply;
 import io.dbfs.proto.ListLostRequest;
+import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.LostChunk;
+import io.dbfs.proto.NodeRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Queries clusters for lost chunks, and the supernode for the paths of their files. */
 final class LostClient {
@@ -56,12 +59,13 @@ final class LostClient {
         long after = 0;
         for (boolean end = false; !end; ) {
             ListLostReply page = page(cluster, after);
+            Map<Integer, String> names = page.getChunksCount() == 0 ? Map.of() : nodeNames(cluster);
             for (LostChunk lost : page.getChunksList()) {
                 if (chunks.size() == CHUNKS_MAX) {
                     complete = false;
                     return;
                 }
-                add(cluster.getName(), lost);
+                add(cluster.getName(), lost, names);
                 after = lost.getChunk().getId();
             }
             step.add(page.getChunksCount());
@@ -74,7 +78,21 @@ final class LostClient {
         return system.cluster(cluster, ContentsGrpc.getListLostMethod(), request);
     }
 
-    private void add(String cluster, LostChunk lost) {
+    /** Asks the cluster, because a new leader of the supernode may not know all nodes yet. */
+    private Map<Integer, String> nodeNames(ClusterStatus cluster) {
+        return system.nodes(cluster).stream()
+                .map(ListedNode::getRecord)
+                .collect(Collectors.toMap(NodeRecord::getNodeId, NodeRecord::getName));
+    }
+
+    /** A node that has been removed has only its ID. */
+    private static List<LostReport.Node> named(List<Integer> nodes, Map<Integer, String> names) {
+        return nodes.stream()
+                .map(id -> new LostReport.Node(id, names.getOrDefault(id, "node " + id)))
+                .toList();
+    }
+
+    private void add(String cluster, LostChunk lost, Map<Integer, String> names) {
         List<Integer> unreachable = new ArrayList<>(lost.getChunk().getReplicasList());
         unreachable.removeAll(lost.getDamagedList());
         complete &= !lost.getMoreInodes();
@@ -89,8 +107,8 @@ final class LostClient {
                 cluster,
                 new ChunkId(lost.getChunk().getId()).toString(),
                 Integer.toUnsignedLong(lost.getChunk().getLength()),
-                lost.getDamagedList(),
-                unreachable,
+                named(lost.getDamagedList(), names),
+                named(unreachable, names),
                 lost.getInodesList()));
     }
 }

@@ -18,13 +18,16 @@ public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, List
      * @param silentOn unreachable nodes that may have an intact replica
      */
     public record Chunk(
-            String cluster, String id, long length, List<Integer> damagedOn, List<Integer> silentOn, List<Long> files) {
+            String cluster, String id, long length, List<Node> damagedOn, List<Node> silentOn, List<Long> files) {
         public Chunk {
             damagedOn = List.copyOf(damagedOn);
             silentOn = List.copyOf(silentOn);
             files = List.copyOf(files);
         }
     }
+
+    /** A node of a chunk's cluster. */
+    public record Node(int id, String name) {}
 
     public LostReport {
         chunks = List.copyOf(chunks);
