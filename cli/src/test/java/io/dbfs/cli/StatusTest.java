@@ -103,6 +103,28 @@ class StatusTest {
     }
 
     @Test
+    void theRowOfANodeSaysThatItsDiskHasFailed() {
+        GetStatusReply.Builder status = STATUS.toBuilder();
+        status.getClustersBuilder(0).getNodesBuilder(0).addFaultsBuilder().setNode("a-disk2");
+        NodeStatus.Builder node = status.getClustersBuilder(0)
+                .addNodesBuilder()
+                .setName("a-disk2")
+                .setHealth(Health.SUSPECT);
+        String text = new StatusText(Ansi.OFF).render(status.build());
+        assertTrue(text.lines().anyMatch(line -> line.matches(".* a-disk2 +disk failed .*")), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches(".* a-disk1 .* healthy .*")), text);
+        assertTrue(StatusJson.render(status.build(), NOW).contains("\"suspect\""));
+
+        node.setHealth(Health.DEAD);
+        text = new StatusText(Ansi.OFF).render(status.build());
+        assertTrue(text.contains(" DEAD (disk failed) "), text);
+
+        node.setMaintenanceUntilMillis(NOW.toEpochMilli());
+        text = new StatusText(Ansi.OFF).render(status.build());
+        assertTrue(text.contains(" disk failed, in maintenance until "), text);
+    }
+
+    @Test
     void theSilenceOfANodeInMaintenanceIsExpected() {
         GetStatusReply.Builder status = STATUS.toBuilder();
         Instant until = LocalDateTime.of(2026, 1, 2, 15, 30)

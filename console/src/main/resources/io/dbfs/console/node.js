@@ -3,6 +3,7 @@
 import { showNodeActivity } from "./activity.js";
 import { coloured, element, setText, table } from "./elements.js";
 import { showEvents } from "./events.js";
+import { showFailedDisk } from "./nodes.js";
 
 export const title = "Node";
 
@@ -19,7 +20,7 @@ export function open(page, tools, argument) {
   showEvents(page, tools, (event) => event.subject === `node ${name}`);
   tools.follow("nodes", {}, ({ nodes }) => facts.show(nodes.filter((node) => node.cluster === cluster && node.name === name), (node) => node.id, (node) => [
     node.cluster,
-    coloured(node.state === "healthy" ? "good" : "warning", node.state),
+    node.fault ? showFailedDisk(node) : coloured(node.state === "healthy" ? "good" : "warning", node.state),
     node.role,
     node.zone ? `${node.host} (${node.zone})` : node.host,
     node.address,

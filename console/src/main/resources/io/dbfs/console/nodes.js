@@ -52,8 +52,16 @@ function createCluster({ name }, tools) {
   return section;
 }
 
+/** The state of a node with a `fault`, which its cluster only sees as unreachable. */
+export function showFailedDisk(node) {
+  return coloured("error", node.draining || node.state === "DEAD" ? `${node.state} (disk failed)` : "disk failed");
+}
+
 /** Nodes report every second: two that are missing are shown before the cluster minds. */
 function showState(node, drains) {
+  if (node.fault) {
+    return showFailedDisk(node);
+  }
   if (node.state === "healthy" && node.silent_seconds >= 2) {
     return coloured("warning", `not responding for ${node.silent_seconds} s`);
   }

@@ -5,7 +5,9 @@ import io.dbfs.admin.node.NodeText;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.Colours;
+import io.dbfs.common.DiskFaults;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HostLoad;
 import io.dbfs.proto.NodeStatus;
@@ -13,8 +15,8 @@ import io.dbfs.proto.ReplicaState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Help.Ansi;
 
 /** Formats the nodes of a cluster for {@code dbfs status}. */
@@ -22,7 +24,8 @@ record NodeTable(Ansi colours) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
-    String render(List<NodeStatus> nodes) {
+    String render(ClusterStatus cluster) {
+        Set<String> failed = DiskFaults.of(cluster).keySet();
         AlignedTable table = new AlignedTable(
                 "NODE",
                 "NAME",
@@ -36,14 +39,16 @@ record NodeTable(Ansi colours) {
                 "STORED",
                 "VERSION",
                 "CLASS");
-        for (NodeStatus node : NodeText.byHost(nodes, NodeStatus::getHost)) {
+        for (NodeStatus node : NodeText.byHost(cluster.getNodesList(), NodeStatus::getHost)) {
             HostLoad load = node.getLoad();
             boolean reported = hasReported(node);
             table.row(
                     node.getNodeId(),
                     node.getName(),
                     node.getAddress(),
-                    Colours.paint(verdict(node), health(node), colours),
+                    failed.contains(node.getName())
+                            ? Colours.paint(Verdict.PROBLEM, healthWithFailedDisk(node), colours)
+                            : Colours.paint(verdict(node), health(node), colours),
                     node.getHealth() == Health.HEALTHY ? role(node) : StatusText.NOTHING,
                     reported ? percent(load.getCpu()) : StatusText.NOTHING,
                     reported ? percent(memoryUsed(load)) : StatusText.NOTHING,
@@ -70,12 +75,22 @@ record NodeTable(Ansi colours) {
         return node.getHealth() == Health.DEAD && !expected ? Verdict.PROBLEM : Verdict.WARNING;
     }
 
+    private static String healthWithFailedDisk(NodeStatus node) {
+        if (node.getMaintenanceUntilMillis() != 0) {
+            return NodeText.DISK_FAILED + ", " + maintenance(node);
+        }
+        return node.getHealth() == Health.DEAD ? NodeText.withFailedDisk("DEAD") : NodeText.DISK_FAILED;
+    }
+
+    private static String maintenance(NodeStatus node) {
+        return "in maintenance until " + TIME.format(Instant.ofEpochMilli(node.getMaintenanceUntilMillis()));
+    }
+
     private static String health(NodeStatus node) {
-        long until = node.getMaintenanceUntilMillis();
-        if (until == 0) {
+        if (node.getMaintenanceUntilMillis() == 0) {
             return presence(node);
         }
-        String maintenance = "in maintenance until " + TIME.format(Instant.ofEpochMilli(until));
+        String maintenance = maintenance(node);
         // The node is expected to be unreachable, so it is neither suspect nor dead.
         return node.getHealth() == Health.HEALTHY || node.getStopped()
                 ? presence(node) + ", " + maintenance

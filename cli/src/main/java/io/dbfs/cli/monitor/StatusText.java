@@ -68,7 +68,7 @@ public record StatusText(Ansi colours) {
                     .append(classes(cluster))
                     .append(erasure(cluster))
                     .append(unresponsive(cluster))
-                    .append(new NodeTable(colours).render(cluster.getNodesList()))
+                    .append(new NodeTable(colours).render(cluster))
                     .append(NodeText.faults(cluster));
         }
         if (status.getClustersCount() == 0 && fromLeader) {

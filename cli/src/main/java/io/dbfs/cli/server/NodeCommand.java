@@ -5,6 +5,7 @@ import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.NodeJson;
 import io.dbfs.admin.node.NodePromotion;
 import io.dbfs.admin.node.NodeText;
+import io.dbfs.admin.status.Verdict;
 import io.dbfs.admin.tree.ErasureForecast;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
@@ -15,6 +16,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.Terminal;
 import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.cli.storage.LossText;
+import io.dbfs.common.DiskFaults;
 import io.dbfs.common.ErasureShape;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
@@ -31,6 +33,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -69,7 +72,7 @@ final class NodeCommand extends BaseCommand {
             List<ListedNode> nodes = system.admin().nodes().in(cluster);
             output.print(
                     nodes.stream().map(node -> NodeJson.of(cluster, node)).toList(),
-                    "Cluster " + cluster.getName() + "\n" + table(nodes) + NodeText.faults(cluster));
+                    "Cluster " + cluster.getName() + "\n" + table(cluster, nodes) + NodeText.faults(cluster));
         }
     }
 
@@ -164,7 +167,8 @@ final class NodeCommand extends BaseCommand {
         }
     }
 
-    private static AlignedTable table(List<ListedNode> nodes) {
+    static AlignedTable table(ClusterStatus cluster, List<ListedNode> nodes) {
+        Set<String> failed = DiskFaults.of(cluster).keySet();
         AlignedTable table = new AlignedTable(
                 "NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED", "CLASS", "PATH");
         for (ListedNode node : NodeText.byHost(nodes, ListedNode::getHost)) {
@@ -173,7 +177,9 @@ final class NodeCommand extends BaseCommand {
                     node.getRecord().getName(),
                     node.getRecord().getAddress(),
                     NodeText.place(node),
-                    Colours.paint(NodeText.verdict(node), NodeText.state(node), Terminal.colours()),
+                    failed.contains(node.getRecord().getName())
+                            ? Colours.paint(Verdict.PROBLEM, NodeText.stateWithFailedDisk(node), Terminal.colours())
+                            : Colours.paint(NodeText.verdict(node), NodeText.state(node), Terminal.colours()),
                     NodeText.role(node),
                     Quantities.describeBytes(node.getUsableFreeBytes()),
                     Quantities.describeBytes(node.getChunkBytes()),

@@ -202,7 +202,7 @@ final class ManyDisksIT {
         host.run(fault);
         write(file + "-later");
         first.await("health", Pattern.compile("DISK_FAILED +node " + finding).asPredicate());
-        first.awaitNodes(1, " DEAD ");
+        first.awaitNodes(1, " DEAD \\(disk failed\\) ");
         first.awaitNodes(NODES - 1, " healthy ");
         first.await("status", status -> status.contains(" 0 under-replicated"));
         verify(file);

@@ -20,11 +20,14 @@ public final class NodeText {
     /** The role of a node that has no replica of the metadata. */
     public static final String NO_ROLE = "storage";
 
+    /** The health of a node whose process has taken its disk out of service. */
+    public static final String DISK_FAILED = "disk failed";
+
     private static final long MILLIS_PER_MINUTE = 60_000;
 
     private NodeText() {}
 
-    /** Returns the node's state, as {@code dbfs node list} shows it. */
+    /** Returns the node's state as the cluster's leader sees it. It is also the value of {@code state} in JSON. */
     public static String state(ListedNode node) {
         if (node.getRecord().getState() == NodeState.LEAVING) {
             if (isDrained(node)) {
@@ -35,11 +38,27 @@ public final class NodeText {
         if (node.getRecord().getState() == NodeState.GONE) {
             return "DEAD";
         }
-        return health(node)
-                + (node.getMaintenanceMillis() == 0
-                        ? ""
-                        : ", in maintenance for "
-                                + (node.getMaintenanceMillis() + MILLIS_PER_MINUTE - 1) / MILLIS_PER_MINUTE + " min");
+        return health(node) + maintenance(node);
+    }
+
+    /** Returns the state of a node whose disk is out of service, which the cluster's leader only sees as unreachable. */
+    public static String stateWithFailedDisk(ListedNode node) {
+        NodeState state = node.getRecord().getState();
+        return state == NodeState.LEAVING || state == NodeState.GONE
+                ? withFailedDisk(state(node))
+                : DISK_FAILED + maintenance(node);
+    }
+
+    /** Adds to a state that the node's disk has failed. */
+    public static String withFailedDisk(String state) {
+        return state + " (" + DISK_FAILED + ")";
+    }
+
+    private static String maintenance(ListedNode node) {
+        long millis = node.getMaintenanceMillis();
+        return millis == 0
+                ? ""
+                : ", in maintenance for " + (millis + MILLIS_PER_MINUTE - 1) / MILLIS_PER_MINUTE + " min";
     }
 
     public static Verdict verdict(ListedNode node) {
