@@ -158,6 +158,17 @@ final class RollbacksTest {
         assertTrue(report.contains("damaged or missing on a "), report);
     }
 
+    @Test
+    void aChunkThatWasDeletedSinceTheBackupIsNotDamageOfItsDisk() throws Exception {
+        restoreTheRecordOfADeletedChunk();
+
+        // The only node sends both figures in one report.
+        Await.until(
+                "the node reports the result of its audit",
+                () -> system.status().getClusters(0).getFigures().getChunksLost() == 1);
+        assertEquals(0, system.status().getClusters(0).getNodes(0).getStorage().getDamagedCopies());
+    }
+
     private void restoreTheRecordOfADeletedChunk() throws Exception {
         system.put("/deleted", LARGE);
         system.backUp();

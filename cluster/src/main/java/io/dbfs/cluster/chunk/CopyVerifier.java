@@ -5,6 +5,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.CopyState;
+import java.util.List;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,21 @@ public final class CopyVerifier {
      * @throws FsException if the copy could not be read for another reason than damage; whatever {@code pace} throws
      */
     public CopyState verify(ChunkId chunk, IntConsumer pace) {
+        return read(chunk, pace, /* countsMissing= */ true);
+    }
+
+    /**
+     * Reads the copies that the leader has listed, each as {@link #verify} does.
+     *
+     * @param expectedMissing how many at the start of the list are reported but not counted if they are missing
+     */
+    public void verifyAll(List<Long> chunks, int expectedMissing, IntConsumer pace) {
+        for (int at = 0; at < chunks.size(); at++) {
+            CopyState _ = read(new ChunkId(chunks.get(at)), pace, /* countsMissing= */ at >= expectedMissing);
+        }
+    }
+
+    private CopyState read(ChunkId chunk, IntConsumer pace, boolean countsMissing) {
         try {
             int length = store.verify(chunk, pace);
             LOG.debug("chunk {} of {} bytes is intact", chunk, length);
@@ -38,7 +54,9 @@ public final class CopyVerifier {
         } catch (FsException failure) {
             if (failure.errno() == Errno.ENOENT) {
                 LOG.debug("chunk {} is not stored here", chunk);
-                progress.missing();
+                if (countsMissing) {
+                    progress.missing();
+                }
                 bad.missing(chunk);
                 return CopyState.COPY_MISSING;
             }

@@ -115,7 +115,8 @@ final class ChunkAudits {
     private CompletableFuture<CheckChunksReply> apply(CheckChunksRequest request, ChunkAudit audit) {
         int node = request.getNodeId();
         CheckChunksReply.Builder reply = CheckChunksReply.newBuilder()
-                .addAllVerify(audit.missing())
+                .addAllVerify(audit.missing().chunks())
+                .setExpectedMissing(audit.missing().expectedMissing())
                 .addAllUnknownShards(audit.unknownShards())
                 .setConfirm(request.getConfirms());
         List<Long> added = new ArrayList<>(audit.garbage());
@@ -131,7 +132,7 @@ final class ChunkAudits {
         boolean gone = nodes.record(node)
                 .filter(record -> record.getState() == NodeState.GONE)
                 .isPresent();
-        return change(node, added, gone ? audit.missing() : List.of()).thenApply(done -> {
+        return change(node, added, gone ? audit.missing().chunks() : List.of()).thenApply(done -> {
             if (gone && request.getUpTo() == LAST_CHUNK) {
                 returned.add(node);
             }

@@ -14,7 +14,6 @@ import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ConfirmChunksRequest;
-import io.dbfs.proto.CopyState;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.StripesGrpc;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -77,9 +76,7 @@ final class NodeAudit implements BadCopies {
                     reply.getVerifyCount());
         }
         CopyVerifier verifier = new CopyVerifier(store, reply.getConfirm() ? this : heartbeat, background.scrubbed());
-        for (long id : reply.getVerifyList()) {
-            CopyState _ = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
-        }
+        verifier.verifyAll(reply.getVerifyList(), reply.getExpectedMissing(), background.bandwidth()::charge);
         reply.getIdentifyList().forEach(this::identify);
         Lists.partition(reply.getUnknownShardsList(), LABELS_MAX).forEach(this::reportLabels);
         results.setDeferred(results.getDeferred() || reply.getDeferred()).setLast(last);

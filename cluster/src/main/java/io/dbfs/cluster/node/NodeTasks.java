@@ -7,7 +7,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.CompactTask;
-import io.dbfs.proto.CopyState;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
@@ -81,7 +80,7 @@ final class NodeTasks {
             once(dropping, () -> drop(work.getDropsList()));
         }
         if (work.getVerifyCount() > 0) {
-            once(verifying, () -> verify(work.getVerifyList()));
+            once(verifying, () -> verify(work));
         }
         if (work.getCompactionsCount() > 0) {
             once(compacting, () -> work.getCompactionsList().forEach(this::compact));
@@ -132,10 +131,8 @@ final class NodeTasks {
         whenDone.run();
     }
 
-    private void verify(List<Long> chunks) {
-        for (long id : chunks) {
-            CopyState _ = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
-        }
+    private void verify(HeartbeatReply work) {
+        verifier.verifyAll(work.getVerifyList(), work.getExpectedMissing(), background.bandwidth()::charge);
     }
 
     private void compact(CompactTask task) {

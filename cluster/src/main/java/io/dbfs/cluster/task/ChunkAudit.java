@@ -20,7 +20,7 @@ import java.util.Set;
  * @param missing chunks recorded on the node that it did not list
  * @param unknownShards shards on the node that are not recorded there
  */
-public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Long> missing, List<Long> unknownShards) {
+public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, VerifyList missing, List<Long> unknownShards) {
     public static ChunkAudit of(ContentsView view, CheckChunksRequest request) {
         int node = request.getNodeId();
         long voidBelow = view.cluster().getVoidBelow();
@@ -49,7 +49,7 @@ public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, List<Lo
                         () -> garbage.add(id));
             }
         }
-        return new ChunkAudit(unrecorded, garbage, missing(view, request), unknownShards);
+        return new ChunkAudit(unrecorded, garbage, VerifyList.of(view, node, missing(view, request)), unknownShards);
     }
 
     private static List<Long> missing(ContentsView view, CheckChunksRequest request) {

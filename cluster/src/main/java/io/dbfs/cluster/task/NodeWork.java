@@ -1,11 +1,9 @@
 package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.contents.state.Redundancy;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.ShardIds;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
@@ -74,16 +72,8 @@ public final class NodeWork {
      * recently.
      */
     public void suspect(ContentsView view, int node, ChunkId chunk) {
-        boolean counts = view.chunk(view.owner(chunk))
-                .filter(record -> ShardIds.isShard(chunk.value())
-                        ? Redundancy.allShards(record)
-                                .anyMatch(shard -> shard.getId() == chunk.value()
-                                        && shard.getNodeId() == node
-                                        && !shard.getDamaged())
-                        : WholeReplicas.isWholeOn(record, node))
-                .isPresent();
         WorkBackoff.Work work = WorkBackoff.Work.verify(chunk, node);
-        if (counts && backoff.isDue(work)) {
+        if (WholeReplicas.isWholeOn(view, node, chunk) && backoff.isDue(work)) {
             backoff.failed(work);
             verify.add(node, chunk);
         }
@@ -144,11 +134,14 @@ public final class NodeWork {
         report.getRunningList().stream()
                 .filter(task -> task.getKind() == TaskKind.TASK_REBALANCE)
                 .forEach(task -> copies.renewMove(new ChunkId(task.getChunk()), node));
+        VerifyList suspects = VerifyList.of(
+                view,
+                node,
+                verify.take(node, VERIFY_MAX).stream().map(ChunkId::value).toList());
         HeartbeatReply.Builder reply = HeartbeatReply.newBuilder()
                 .addAllCopies(copies.plan(view, node, Math.min(COPIES_MAX, report.getIdleWorkers())))
-                .addAllVerify(verify.take(node, VERIFY_MAX).stream()
-                        .map(ChunkId::value)
-                        .toList())
+                .addAllVerify(suspects.chunks())
+                .setExpectedMissing(suspects.expectedMissing())
                 .setCheckChunks(isToCheck(node));
         List<InodeId> compacting = report.getRunningList().stream()
                 .filter(task -> task.getKind() == TaskKind.TASK_COMPACTION)

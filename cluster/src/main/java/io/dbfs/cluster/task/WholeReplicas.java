@@ -1,5 +1,9 @@
 package io.dbfs.cluster.task;
 
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Redundancy;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.ShardIds;
 import io.dbfs.proto.ChunkRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +21,18 @@ public final class WholeReplicas {
         nodes.removeAll(record.getDamagedList());
         nodes.addAll(record.getDamagedList());
         return nodes;
+    }
+
+    /** Whether a node has a replica or shard recorded as intact. */
+    static boolean isWholeOn(ContentsView view, int node, ChunkId chunk) {
+        return view.chunk(view.owner(chunk))
+                .filter(record -> ShardIds.isShard(chunk.value())
+                        ? Redundancy.allShards(record)
+                                .anyMatch(shard -> shard.getId() == chunk.value()
+                                        && shard.getNodeId() == node
+                                        && !shard.getDamaged())
+                        : isWholeOn(record, node))
+                .isPresent();
     }
 
     /** Whether a node has a replica recorded as intact. */

@@ -23,10 +23,13 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.machine.runtime.RestoredState;
+import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.ContentsOperation;
+import io.dbfs.proto.HeartbeatReply;
+import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.JoinRequest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,6 +45,14 @@ final class ChunkAuditsTest {
     private final MemoryKvStore store = new MemoryKvStore();
     private final NodeMonitor nodes =
             new NodeMonitor(() -> 0, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private final WorkBackoff backoff = new WorkBackoff(() -> 0);
+    private final NodeWork work = new NodeWork(
+            new CopyPlanner(nodes, backoff, () -> 0),
+            new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), () -> 0),
+            new VerifyQueue(),
+            backoff,
+            () -> 0,
+            Duration.ofDays(1));
     private ContentsGroup group = open(FeatureLevel.RELEASE_0_3);
 
     private ContentsGroup open(int level) {
@@ -73,14 +84,6 @@ final class ChunkAuditsTest {
         nodes.begin(group.readNow(ContentsView::nodes));
         ChunkIds ids = new ChunkIds(group);
         ids.onLeadership(group.group().leadership());
-        WorkBackoff backoff = new WorkBackoff(() -> 0);
-        NodeWork work = new NodeWork(
-                new CopyPlanner(nodes, backoff, () -> 0),
-                new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), () -> 0),
-                new VerifyQueue(),
-                backoff,
-                () -> 0,
-                Duration.ofDays(1));
         return new ChunkAudits(group, nodes, new ReturnedNodes(), work, ids);
     }
 
@@ -114,6 +117,58 @@ final class ChunkAuditsTest {
                         .orElseThrow()
                         .getReplicasList());
         assertTrue(audits.tick().isPresent());
+    }
+
+    @Test
+    void aChunkThatWasDeletedAfterTheBackupIsExpectedToBeMissingInEveryAudit() {
+        ChunkAudits audits = restore(FeatureLevel.NEWEST);
+        assertEquals(1, auditEmptyFirstNode(audits).getExpectedMissing());
+
+        finish(audits, last(1).addMissing(CHUNK));
+
+        assertEquals(1, auditEmptyFirstNode(audits).getExpectedMissing());
+    }
+
+    @Test
+    void aChunkThatDisappearsAfterTheAuditIsNotExpectedToBeMissing() {
+        ChunkAudits audits = restore(FeatureLevel.NEWEST);
+        finish(audits, last(1));
+
+        assertEquals(0, auditEmptyFirstNode(audits).getExpectedMissing());
+        assertEquals(0, heartbeatAfterAFailedRead().getExpectedMissing());
+    }
+
+    @Test
+    void aChunkThatAReaderMissesBeforeTheAuditIsExpectedToBeMissing() {
+        ChunkAudits _ = restore(FeatureLevel.NEWEST);
+
+        assertEquals(1, heartbeatAfterAFailedRead().getExpectedMissing());
+    }
+
+    private static CheckChunksReply auditEmptyFirstNode(ChunkAudits audits) {
+        CheckChunksReply reply = audits.check(CheckChunksRequest.newBuilder()
+                        .setNodeId(1)
+                        .setUpTo(-1)
+                        .setConfirms(true)
+                        .build())
+                .join();
+        assertEquals(List.of(CHUNK), reply.getVerifyList());
+        return reply;
+    }
+
+    private HeartbeatReply heartbeatAfterAFailedRead() {
+        HeartbeatReply reply = group.readNow(view -> {
+            work.suspect(view, 1, new ChunkId(CHUNK));
+            return work.next(view, HeartbeatRequest.newBuilder().setNodeId(1).build(), _ -> false);
+        });
+        assertEquals(List.of(CHUNK), reply.getVerifyList());
+        return reply;
+    }
+
+    private void finish(ChunkAudits audits, ConfirmChunksRequest.Builder ofFirstNode) {
+        audits.confirm(ofFirstNode.build()).join();
+        audits.confirm(last(2).build()).join();
+        group.propose(audits.tick().orElseThrow()).join();
     }
 
     @ParameterizedTest
