@@ -6,7 +6,6 @@ import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.Refusals;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
@@ -96,7 +95,7 @@ public final class Enrollment {
             request.send(keys);
             return true;
         } catch (CommandFailure refused) {
-            if (String.valueOf(refused.getMessage()).contains(Refusals.REVOKED_KEY)) {
+            if (refused.getCause() instanceof FsException refusal && refusal.isRevokedKey()) {
                 return false;
             }
             throw refused;

@@ -11,6 +11,16 @@ public final class CommandFailure extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    private CommandFailure(FsException refusal) {
+        super(String.valueOf(refusal.getMessage()), refusal, false, false);
+        this.exitCode = ExitCode.FAILED;
+    }
+
+    /** The command failed because a server refused a request. The refusal is the cause. */
+    public static CommandFailure refused(FsException refusal) {
+        return new CommandFailure(refusal);
+    }
+
     /** The command failed. */
     public static CommandFailure failed(String message) {
         return new CommandFailure(ExitCode.FAILED, message);

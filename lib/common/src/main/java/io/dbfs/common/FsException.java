@@ -8,6 +8,7 @@ public final class FsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Errno errno;
+    private final boolean revokedKey;
 
     /** A failure explained by its errno alone. */
     public FsException(Errno errno) {
@@ -16,14 +17,30 @@ public final class FsException extends RuntimeException {
 
     /** A failure with a message for a log line. */
     public FsException(Errno errno, String message) {
+        this(errno, message, /* revokedKey= */ false);
+    }
+
+    private FsException(Errno errno, String message, boolean revokedKey) {
         super(message, null, false, false);
         this.errno = errno;
+        this.revokedKey = revokedKey;
     }
 
     /** A failure with its cause. */
     public FsException(Errno errno, String message, Throwable cause) {
         super(message, cause, false, false);
         this.errno = errno;
+        this.revokedKey = false;
+    }
+
+    /** EACCES, because a certificate was requested for a key that has been revoked. */
+    public static FsException revokedKey(String message) {
+        return new FsException(Errno.EACCES, message, /* revokedKey= */ true);
+    }
+
+    /** Returns whether this is a {@link #revokedKey(String)}. An invalid token has the same errno. */
+    public boolean isRevokedKey() {
+        return revokedKey;
     }
 
     /** The errno that the program receives. */

@@ -10,7 +10,7 @@ import java.lang.invoke.MethodType;
 
 /** Maps failures to the refusals of replies, and back. */
 public final class Refusals {
-    /** Ends the message for a revoked key. Joining hosts match it, because an invalid token has the same errno. */
+    /** Ends the message for a revoked key. It must not change: earlier servers and hosts have no other indication. */
     public static final String REVOKED_KEY = "was revoked (expected: a new key)";
 
     /** The getter of each reply class. Unlike protobuf's reflection, it loads no descriptors, which would slow down short commands. */
@@ -63,7 +63,8 @@ public final class Refusals {
     /** The refusal for an exception. */
     public static Refusal of(FsException failure) {
         String message = failure.getMessage();
-        return of(failure.errno(), message == null ? "" : message);
+        Refusal refusal = of(failure.errno(), message == null ? "" : message);
+        return failure.isRevokedKey() ? refusal.toBuilder().setRevokedKey(true).build() : refusal;
     }
 
     /** Another process is the leader; {@code leader} is host:port of its API, or empty. */
@@ -85,6 +86,10 @@ public final class Refusals {
     public static void check(Refusal refusal) {
         if (refusal.getNotLeader()) {
             throw new NotLeaderRefusal(refusal.getLeader());
+        }
+        if (refusal.getErrno() == Errno.EACCES.code()
+                && (refusal.getRevokedKey() || refusal.getMessage().endsWith(REVOKED_KEY))) {
+            throw FsException.revokedKey(refusal.getMessage());
         }
         if (refusal.getErrno() != 0) {
             throw new FsException(Errno.ofCode(refusal.getErrno()).orElse(Errno.EIO), refusal.getMessage());

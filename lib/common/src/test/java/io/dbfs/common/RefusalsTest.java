@@ -21,6 +21,23 @@ final class RefusalsTest {
     }
 
     @Test
+    void aRevokedKeyIsRecognizedWhateverItsMessage() {
+        Refusal refusal = Refusals.of(FsException.revokedKey("why"));
+        assertEquals(Errno.EACCES.code(), refusal.getErrno());
+        assertTrue(isRevokedKey(refusal));
+        assertFalse(isRevokedKey(Refusals.of(Errno.EACCES, "unknown token: it was revoked")));
+    }
+
+    @Test
+    void aRevokedKeyIsRecognizedByTheMessageOfAnEarlierServer() {
+        assertTrue(isRevokedKey(Refusals.of(Errno.EACCES, "this key of node a was revoked (expected: a new key)")));
+    }
+
+    private static boolean isRevokedKey(Refusal refusal) {
+        return assertThrows(FsException.class, () -> Refusals.check(refusal)).isRevokedKey();
+    }
+
+    @Test
     void anUnknownNumberIsEio() {
         Refusal refusal = Refusal.newBuilder().setErrno(9999).build();
         assertEquals(

@@ -93,7 +93,7 @@ public final class TokenExchange implements AutoCloseable {
         return e.errno() == Errno.ETIMEDOUT
                 ? CommandFailure.unavailable("no supernode of the token's system is responding at "
                         + String.join(", ", token.servers()) + ": " + e.getMessage())
-                : CommandFailure.failed(String.valueOf(e.getMessage()));
+                : CommandFailure.refused(e);
     }
 
     /** Combines a reply with the private key. */

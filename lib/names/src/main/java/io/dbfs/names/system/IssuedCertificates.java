@@ -92,7 +92,7 @@ final class IssuedCertificates {
                             + ")");
         }
         if (all.stream().anyMatch(old -> old.getRevoked() && old.getKeyHash().equals(certificate.getKeyHash()))) {
-            throw new FsException(Errno.EACCES, "this key of " + owner + " " + Refusals.REVOKED_KEY);
+            throw FsException.revokedKey("this key of " + owner + " " + Refusals.REVOKED_KEY);
         }
         CertificateRecord issued = certificate
                 .setSerial(authorities.getLastSerial() + 1)

@@ -3,12 +3,15 @@ package io.dbfs.names.system;
 import static io.dbfs.names.system.AuthorityFixture.Errnos.assertDone;
 import static io.dbfs.names.system.AuthorityFixture.Errnos.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AuthorityRecord;
 import io.dbfs.proto.CertifyJoinerCommand;
+import io.dbfs.proto.Refusal;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityRecord;
 import java.util.List;
@@ -117,6 +120,16 @@ class IssuedCertificatesTest {
         assertRefused(Errno.EACCES, authority.renew("node", "a", "thief's key"));
         assertRefused(Errno.EACCES, authority.join("secret", "key", "node", "a"));
         assertRefused(Errno.ENOENT, authority.revoke("node", "a"));
+    }
+
+    @Test
+    void aRevokedKeyIsDistinguishedFromAnInvalidToken() {
+        assertDone(authority.revoke("node", "a"));
+        Refusal revoked = authority.join("secret", "key", "node", "a").getRefusal();
+        assertTrue(revoked.getRevokedKey(), revoked::toString);
+        // Hosts of earlier releases match this text.
+        assertTrue(revoked.getMessage().endsWith("was revoked (expected: a new key)"), revoked::toString);
+        assertFalse(authority.join("unknown", "key", "node", "a").getRefusal().getRevokedKey());
     }
 
     @Test
