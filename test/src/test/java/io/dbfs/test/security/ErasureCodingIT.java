@@ -3,6 +3,7 @@ package io.dbfs.test.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -35,6 +36,8 @@ final class ErasureCodingIT {
     private static List<DiskHost> hosts;
     private static DiskHost first;
     private static DiskHost guest;
+    /** Stays true if a restore or the preparation of a test fails. Each later test would wait for the system in vain. */
+    private static boolean mayBeBroken;
 
     @BeforeAll
     @Timeout(900)
@@ -66,6 +69,8 @@ final class ErasureCodingIT {
 
     @BeforeEach
     void writeAFile() {
+        assumeFalse(mayBeBroken, "an earlier test has left the system unusable");
+        mayBeBroken = true;
         first.awaitNodes(9, " healthy ");
         // The tests count chunks, and a slow upload is committed in more parts.
         Await.until("the file has two chunks", DiskHost.WITHIN, () -> {
@@ -78,6 +83,7 @@ final class ErasureCodingIT {
                             .count()
                     == 2 * 2;
         });
+        mayBeBroken = false;
     }
 
     private static long storedBytes() {
@@ -272,6 +278,7 @@ final class ErasureCodingIT {
         Path backup = directory.resolve("backup");
         first.dbfs("backup create --keep-snapshot 0 " + backup);
         encode();
+        mayBeBroken = true;
         hosts.forEach(DiskHost::killStorage);
         hosts.forEach(host -> host.dbfs("backup restore --replace " + backup + " /etc/dbfs/disk1.yaml"));
         for (DiskHost host : hosts) {
@@ -283,6 +290,7 @@ final class ErasureCodingIT {
                 () -> hosts.stream()
                         .allMatch(host -> host.run("find one two" + SHARDS).isBlank()));
         verify("/cold/file");
+        mayBeBroken = false;
     }
 
     @Test
