@@ -50,7 +50,7 @@ final class ApiConnections extends ServerStreamTracer.Factory implements ServerI
         listening.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
-                ((Channel) accepted).pipeline().addLast(new ApiConnection(ApiConnections.this));
+                ((Channel) accepted).pipeline().addLast(new HalfClose(), new ApiConnection(ApiConnections.this));
                 context.fireChannelRead(accepted);
             }
         });
