@@ -44,7 +44,8 @@ final class ClusterRules {
         if (figures.getChunksLost() > 0) {
             found.accept(new Finding(HealthCode.CHUNKS_LOST, subject, count(figures.getChunksLost())));
         }
-        if (figures.getChunksBelowCopies() > 0) {
+        // Lost chunks count as under-replicated too, but no repair can help them.
+        if (figures.getChunksBelowCopies() > figures.getChunksLost()) {
             found.accept(new Finding(
                     HealthCode.CHUNKS_UNDER_REPLICATED,
                     subject,

@@ -370,6 +370,15 @@ class HealthRulesTest {
     }
 
     @Test
+    void lostChunksAloneDoNotPromiseARepair() {
+        cluster().getFiguresBuilder().setChunksLost(14).setChunksBelowCopies(14);
+        assertEquals(Set.of(HealthCode.CHUNKS_LOST), find());
+
+        cluster().getFiguresBuilder().setChunksBelowCopies(15);
+        assertEquals(Set.of(HealthCode.CHUNKS_LOST, HealthCode.CHUNKS_UNDER_REPLICATED), find());
+    }
+
+    @Test
     void aBackupThatIsLateIsReportedOnlyIfItFails() {
         backups().setAgeMillis(25 * HOUR);
         assertEquals(Set.of(), find());
