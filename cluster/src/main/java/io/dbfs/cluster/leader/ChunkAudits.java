@@ -5,6 +5,7 @@ import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
+import io.dbfs.cluster.task.AuditPages;
 import io.dbfs.cluster.task.ChunkAudit;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.common.Refusals;
@@ -33,9 +34,6 @@ import java.util.stream.Stream;
  * reported what they lack. Otherwise the only real replica could be deleted as surplus.
  */
 final class ChunkAudits {
-    /** {@code upTo} of the last page of an audit. */
-    private static final long LAST_CHUNK = -1;
-
     private final ContentsGroup group;
     private final NodeMonitor nodes;
     private final ReturnedNodes returned;
@@ -118,6 +116,7 @@ final class ChunkAudits {
                 .addAllVerify(audit.missing().chunks())
                 .setExpectedMissing(audit.missing().expectedMissing())
                 .addAllUnknownShards(audit.unknownShards())
+                .setCheckedUpTo(audit.upTo() == request.getUpTo() ? 0 : audit.upTo())
                 .setConfirm(request.getConfirms());
         List<Long> added = new ArrayList<>(audit.garbage());
         if (!request.getConfirms()) {
@@ -133,7 +132,7 @@ final class ChunkAudits {
                 .filter(record -> record.getState() == NodeState.GONE)
                 .isPresent();
         return change(node, added, gone ? audit.missing().chunks() : List.of()).thenApply(done -> {
-            if (gone && request.getUpTo() == LAST_CHUNK) {
+            if (gone && audit.upTo() == AuditPages.LAST_CHUNK) {
                 returned.add(node);
             }
             return reply.build();

@@ -1,17 +1,15 @@
 package io.dbfs.cluster.node;
 
 import com.google.common.collect.Lists;
-import com.google.common.primitives.Longs;
-import com.google.common.primitives.UnsignedLongs;
 import io.dbfs.cluster.chunk.BadCopies;
 import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.ReplicaMatch;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.erasure.ShardLabels;
+import io.dbfs.cluster.task.AuditPages;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.AddShardsRequest;
 import io.dbfs.proto.CheckChunksReply;
-import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.MembersGrpc;
@@ -25,7 +23,6 @@ import org.slf4j.LoggerFactory;
 /** One comparison of all chunks of this node with the cluster's records. Used by one thread, which it blocks. */
 final class NodeAudit implements BadCopies {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
-    private static final int PAGE = 10_000;
     private static final int MISSING_MAX = 1000;
     private static final int LABELS_MAX = 100;
 
@@ -45,31 +42,16 @@ final class NodeAudit implements BadCopies {
 
     /** Sends the IDs of all chunks to the leader in order, page by page. */
     void run() {
-        // All disks of a process are audited at once, so the IDs are not boxed.
         LongStream.Builder found = LongStream.builder();
         store.scan(entry -> found.add(entry.id().value()));
-        long[] sorted = found.build().toArray();
-        UnsignedLongs.sort(sorted);
-        List<Long> ids = Longs.asList(sorted);
-        int from = 0;
-        do {
-            int to = Math.min(ids.size(), from + PAGE);
-            boolean last = to == ids.size();
-            check(
-                    CheckChunksRequest.newBuilder()
-                            .setNodeId(results.getNodeId())
-                            .setConfirms(true)
-                            .setAfter(from == 0 ? 0 : ids.get(from - 1))
-                            .setUpTo(last ? -1L : ids.get(to - 1))
-                            .addAllChunkIds(ids.subList(from, to))
-                            .build(),
-                    last);
-            from = to;
-        } while (from < ids.size());
+        AuditPages pages = new AuditPages(results.getNodeId(), found.build());
+        while (pages.hasNext()) {
+            CheckChunksReply reply = pages.next(page -> leader.callOnce(MembersGrpc.getCheckChunksMethod(), page));
+            check(reply, /* last= */ !pages.hasNext());
+        }
     }
 
-    private void check(CheckChunksRequest page, boolean last) {
-        CheckChunksReply reply = leader.callOnce(MembersGrpc.getCheckChunksMethod(), page);
+    private void check(CheckChunksReply reply, boolean last) {
         if (reply.getVerifyCount() > 0) {
             LOG.warn(
                     "{} chunks recorded on this node are missing; each is verified, and lost ones are copied from other nodes",

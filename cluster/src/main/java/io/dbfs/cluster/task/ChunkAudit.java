@@ -19,15 +19,24 @@ import java.util.Set;
  * @param garbage chunks on the node that have no record and can never be committed
  * @param missing chunks recorded on the node that it did not list
  * @param unknownShards shards on the node that are not recorded there
+ * @param upTo the end of the compared range, which is shorter than the requested one if many chunks are missing
  */
-public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, VerifyList missing, List<Long> unknownShards) {
+public record ChunkAudit(
+        List<ChunkInfo> unrecorded, List<Long> garbage, VerifyList missing, List<Long> unknownShards, long upTo) {
     public static ChunkAudit of(ContentsView view, CheckChunksRequest request) {
         int node = request.getNodeId();
+        // A node of an earlier release cannot continue after a shortened range.
+        int missingMax = request.getConfirms() ? VerifyList.LOOKUPS_MAX : Integer.MAX_VALUE;
+        List<Long> missing = missing(view, request, missingMax);
+        long upTo = missing.size() == missingMax ? missing.getLast() : request.getUpTo();
         long voidBelow = view.cluster().getVoidBelow();
         List<ChunkInfo> unrecorded = new ArrayList<>();
         List<Long> garbage = new ArrayList<>();
         List<Long> unknownShards = new ArrayList<>();
         for (long id : request.getChunkIdsList()) {
+            if (Long.compareUnsigned(id, upTo) > 0) {
+                continue;
+            }
             ChunkId chunk = new ChunkId(id);
             if (ShardIds.isShard(id)) {
                 if (!view.holds(node, chunk) && !view.drops(node, chunk)) {
@@ -49,10 +58,10 @@ public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, VerifyL
                         () -> garbage.add(id));
             }
         }
-        return new ChunkAudit(unrecorded, garbage, VerifyList.of(view, node, missing(view, request)), unknownShards);
+        return new ChunkAudit(unrecorded, garbage, VerifyList.of(view, node, missing), unknownShards, upTo);
     }
 
-    private static List<Long> missing(ContentsView view, CheckChunksRequest request) {
+    private static List<Long> missing(ContentsView view, CheckChunksRequest request, int max) {
         Set<Long> named = new HashSet<>(request.getChunkIdsList());
         List<Long> missing = new ArrayList<>();
         view.chunksOn(request.getNodeId(), request.getAfter(), chunk -> {
@@ -62,7 +71,7 @@ public record ChunkAudit(List<ChunkInfo> unrecorded, List<Long> garbage, VerifyL
             if (!named.contains(chunk.value())) {
                 missing.add(chunk.value());
             }
-            return true;
+            return missing.size() < max;
         });
         return missing;
     }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * @param expectedMissing how many at the start of the list may be missing without a new fault of the node's disk
  */
 public record VerifyList(List<Long> chunks, int expectedMissing) {
-    /** Bounds the work for a node that has lost all its chunks. Further chunks are not expected to be missing. */
-    private static final int LOOKUPS_MAX = 10_000;
+    /** Bounds the work for one reply. Only the audits of nodes of earlier releases, which ignore the count, have longer lists. */
+    static final int LOOKUPS_MAX = 10_000;
 
     public VerifyList {
         chunks = List.copyOf(chunks);

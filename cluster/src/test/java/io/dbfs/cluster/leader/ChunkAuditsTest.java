@@ -11,6 +11,7 @@ import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
+import io.dbfs.cluster.task.AuditPages;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
 import io.dbfs.cluster.task.NodeWork;
@@ -33,12 +34,14 @@ import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.JoinRequest;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restored cluster whose only chunk is recorded on node 1. */
+/** A restored cluster whose chunks are recorded on node 1. */
 final class ChunkAuditsTest {
     private static final long CHUNK = 1;
 
@@ -60,6 +63,10 @@ final class ChunkAuditsTest {
     }
 
     private ChunkAudits restore(int level) {
+        return restore(level, 1);
+    }
+
+    private ChunkAudits restore(int level, int chunks) {
         group.group().raiseFeatureLevel(level).join();
         group.propose(LeaderCommands.form("u", LeaderSettings.of(1, 1, 1 << 20)))
                 .join();
@@ -70,14 +77,8 @@ final class ChunkAuditsTest {
                             .build()))
                     .join();
         }
-        assertEquals(CHUNK, group.reserveChunkIds(1).join());
-        CommitOperation.Builder commit = CommitOperation.newBuilder().setInode(7);
-        commit.addNewChunksBuilder().setId(CHUNK).setLength(10).setChecksum(42).addReplicas(1);
-        commit.addExtentsBuilder().setLength(10).getChunkBuilder().setChunkId(CHUNK);
-        Refusals.check(
-                group.execute(ContentsOperation.newBuilder().setCommit(commit).build())
-                        .join()
-                        .getRefusal());
+        assertEquals(CHUNK, group.reserveChunkIds(chunks).join());
+        LongStream.range(CHUNK, CHUNK + chunks).forEach(this::commit);
         RestoredState.complete(new ContentsMachine(), store, store.appliedIndex(), 1);
 
         group = open(level);
@@ -85,6 +86,16 @@ final class ChunkAuditsTest {
         ChunkIds ids = new ChunkIds(group);
         ids.onLeadership(group.group().leadership());
         return new ChunkAudits(group, nodes, new ReturnedNodes(), work, ids);
+    }
+
+    private void commit(long chunk) {
+        CommitOperation.Builder commit = CommitOperation.newBuilder().setInode(6 + chunk);
+        commit.addNewChunksBuilder().setId(chunk).setLength(10).setChecksum(42).addReplicas(1);
+        commit.addExtentsBuilder().setLength(10).getChunkBuilder().setChunkId(chunk);
+        Refusals.check(
+                group.execute(ContentsOperation.newBuilder().setCommit(commit).build())
+                        .join()
+                        .getRefusal());
     }
 
     private static CheckChunksRequest onSecondNode(long chunk) {
@@ -143,6 +154,40 @@ final class ChunkAuditsTest {
         ChunkAudits _ = restore(FeatureLevel.NEWEST);
 
         assertEquals(1, heartbeatAfterAFailedRead().getExpectedMissing());
+    }
+
+    @Test
+    void theRepliesStaySmallIfANodeHasLostManyChunks() {
+        int chunks = 21_000;
+        ChunkAudits audits = restore(FeatureLevel.NEWEST, chunks);
+        List<Long> kept = List.of(5L, 10_002L, 20_999L);
+        List<Long> lost = LongStream.rangeClosed(1, chunks)
+                .boxed()
+                .filter(id -> !kept.contains(id))
+                .toList();
+
+        List<CheckChunksReply> first = auditFirstNode(audits, kept);
+        finish(audits, last(1).addAllMissing(lost));
+        List<CheckChunksReply> later = auditFirstNode(audits, kept);
+
+        assertEquals(
+                List.of(10_000, 10_000, 997),
+                first.stream().map(CheckChunksReply::getVerifyCount).toList());
+        assertEquals(
+                lost,
+                first.stream().flatMap(reply -> reply.getVerifyList().stream()).toList());
+        assertEquals(
+                lost.size(),
+                later.stream().mapToInt(CheckChunksReply::getExpectedMissing).sum());
+    }
+
+    private static List<CheckChunksReply> auditFirstNode(ChunkAudits audits, List<Long> stored) {
+        AuditPages pages = new AuditPages(1, stored.stream().mapToLong(Long::longValue));
+        List<CheckChunksReply> replies = new ArrayList<>();
+        while (pages.hasNext()) {
+            replies.add(pages.next(page -> audits.check(page).join()));
+        }
+        return replies;
     }
 
     private static CheckChunksReply auditEmptyFirstNode(ChunkAudits audits) {

@@ -221,6 +221,7 @@ final class ErasurePlannerTest {
         });
         CheckChunksRequest listing = CheckChunksRequest.newBuilder()
                 .setNodeId(rescuer)
+                .setUpTo(AuditPages.LAST_CHUNK)
                 .addAllChunkIds(cluster.shards.keySet())
                 .build();
         assertEquals(
