@@ -70,7 +70,7 @@
     <output>target</output>
     <!-- Direct memory: a test has the buffers of several hosts, and those of the test before until they are collected. -->
     <surefire.heap>512m</surefire.heap>
-    <surefire.argLine>-Xms${surefire.heap} -Xmx${surefire.heap} -XX:MetaspaceSize=128m -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
+    <surefire.argLine>-Xms${surefire.heap} -Xmx${surefire.heap} -XX:MetaspaceSize=128m -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
   </properties>
 
   <dependencyManagement>

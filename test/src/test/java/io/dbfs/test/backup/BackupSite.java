@@ -9,6 +9,7 @@ import io.dbfs.proto.BackupTargetStatus;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.DbfsCommand.Result;
 import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.ResticKey;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ public record BackupSite(Deployment system, Path scratch) {
     public void addTarget(String name, String options) throws IOException {
         Files.writeString(scratch.resolve("password"), "correct horse\n");
         dbfs(("backup target add " + name + " ./" + name + " --password-file password " + options).strip());
+        ResticKey.weaken(scratch.resolve(name), scratch.resolve("password"));
     }
 
     BackupTargetStatus target(String name) {

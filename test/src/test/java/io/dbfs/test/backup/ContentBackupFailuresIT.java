@@ -11,6 +11,7 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand.Result;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MetricsClient;
+import io.dbfs.test.harness.ResticKey;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import io.dbfs.test.harness.SmallDisks;
@@ -200,6 +201,7 @@ final class ContentBackupFailuresIT {
         site.restic("broken", "key passwd --new-password-file changed");
         site.fails("backup run broken", "the password is wrong");
         assertNothingIsLeft("broken");
+        ResticKey.weaken(scratch.resolve("broken"), scratch.resolve("changed"));
         site.dbfs("backup target set broken --password-file changed");
         assertEquals(
                 1,

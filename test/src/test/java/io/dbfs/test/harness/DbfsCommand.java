@@ -179,6 +179,9 @@ public final class DbfsCommand {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
+                // Page faults are expensive in virtual machines. A kernel without huge pages must not cause a warning.
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:pagesize=off",
                 // Mapping the class archive at a random address would copy all of it at each start.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0",
@@ -197,6 +200,7 @@ public final class DbfsCommand {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         builder.environment().put("MALLOC_ARENA_MAX", "2");
+        builder.environment().put("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
         builder.environment().put("LC_ALL", "C.UTF-8");
         return builder;
     }

@@ -102,6 +102,8 @@ final class SharedClasses {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xshare:dump",
                         "-XX:+UseSerialGC",
+                        // The archived module graph is only used with the same module options.
+                        "--enable-native-access=ALL-UNNAMED",
                         "-XX:SharedClassListFile=" + list,
                         "-XX:SharedArchiveFile=" + archive,
                         "-cp",

@@ -2,6 +2,7 @@ package io.dbfs.test.thrasher;
 
 import io.dbfs.cli.Dbfs;
 import io.dbfs.test.harness.DbfsCommand;
+import io.dbfs.test.harness.ResticKey;
 import io.dbfs.test.harness.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ record ContentBackupActions(Thrasher run, Dice dice) {
         Path password = run.site().write("backup-password", "thrasher");
         repeat("backup target add vault " + run.site().file("vault") + " --password-file " + password + " --path "
                 + Workspace.PARENT + " --every off --keep-last 1");
+        ResticKey.weaken(run.site().file("vault"), password);
         repeat("backup run vault");
         List<Capture> attempts = new ArrayList<>();
         run.thrash(Action.CONTENT_BACKUP.label(), dice.oneOf(List.of(Site.SUPERNODE, Site.MAIN)), Set.of(), round -> {
