@@ -41,12 +41,14 @@ final class InfoCommand extends BaseCommand {
     private static void print(FileDescription file, PrintWriter out) {
         out.println(NameOutput.shown(file.path()) + ": " + file.type() + ", inode " + file.inode());
         out.println("  mode " + file.mode() + ", owner " + file.uid() + ":" + file.gid() + ", "
-                + count(file.links(), "link"));
+                + Quantities.count(file.links(), "link"));
         out.println("  created " + known(file.created()) + ", attributes changed " + file.changed());
         UsageRow inside = file.directory();
         if (inside != null) {
-            out.println("  total: " + count(inside.files(), "file") + ", " + inside.directories() + " directories, "
-                    + inside.others() + " other entries, " + Quantities.describeBytes(inside.bytes()) + " ("
+            out.println("  total: " + Quantities.count(inside.files(), "file") + ", "
+                    + Quantities.count(inside.directories(), "directory", "directories") + ", "
+                    + Quantities.count(inside.others(), "other entry", "other entries") + ", "
+                    + Quantities.describeBytes(inside.bytes()) + " ("
                     + Quantities.describeBytes(inside.allocatedBytes()) + " excluding holes)");
         }
         FileDescription.Contents contents = file.contents();
@@ -57,18 +59,14 @@ final class InfoCommand extends BaseCommand {
             out.println("  in cluster " + contents.cluster() + ": "
                     + (contents.encodedChunks() == 0
                             ? ""
-                            : count(contents.encodedChunks(), "erasure-coded chunk") + ", ")
-                    + count(contents.chunks() - contents.encodedChunks(), "chunk") + " with "
-                    + count(contents.copies(), "replica") + ", "
+                            : Quantities.count(contents.encodedChunks(), "erasure-coded chunk") + ", ")
+                    + Quantities.count(contents.chunks() - contents.encodedChunks(), "chunk") + " with "
+                    + Quantities.count(contents.copies(), "replica") + ", "
                     + Quantities.describeBytes(contents.inlineBytes()) + " stored inline");
         }
     }
 
     private static String known(@Nullable String time) {
         return time == null ? "at an unknown time" : time;
-    }
-
-    private static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -60,8 +60,8 @@ record RestoreRun(FilesClient client, FilePrinter printer, Progress progress, St
         RestoreProgress done = send(request);
         printer.text(
                 "Restored " + to + " from " + describe(done.getSnapshotsList().get(0)) + ": "
-                        + count(done.getFiles(), "file", "files") + ", "
-                        + count(done.getDirectories(), "directory", "directories") + ", "
+                        + Quantities.count(done.getFiles(), "file") + ", "
+                        + Quantities.count(done.getDirectories(), "directory", "directories") + ", "
                         + Quantities.describeBytes(done.getSharedBytes()) + " shared with the snapshot, "
                         + Quantities.describeBytes(done.getCopiedBytes()) + " copied.\n");
         done.getSnapshotsList().stream()
@@ -129,9 +129,5 @@ record RestoreRun(FilesClient client, FilePrinter printer, Progress progress, St
 
     private static String describe(SnapshotReference snapshot) {
         return "the snapshot " + snapshot.getName() + " (" + SnapshotTime.of(snapshot.getTimeNanos()) + ")";
-    }
-
-    private static String count(long count, String singular, String plural) {
-        return count + " " + (count == 1 ? singular : plural);
     }
 }

@@ -74,9 +74,13 @@ final class WarmupCommand extends BaseCommand {
         try (Progress.Step step = progress().start(Progress.BYTES, CacheWarmer.size(path))) {
             result = new CacheWarmer(jobs, step).run(path);
         }
-        output.println(result, result.files() + " files read, " + Quantities.describeBytes(result.bytes()));
+        output.println(
+                result,
+                Quantities.count(result.files(), "file") + " read, " + Quantities.describeBytes(result.bytes()));
         if (result.failed() > 0) {
-            throw CommandFailure.failed(path + ": " + result.failed() + " files or directories could not be read");
+            throw CommandFailure.failed(
+                    path + ": " + Quantities.count(result.failed(), "file or directory", "files or directories")
+                            + " could not be read");
         }
     }
 

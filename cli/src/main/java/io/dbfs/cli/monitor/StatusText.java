@@ -170,8 +170,10 @@ public record StatusText(Ansi colours) {
         ClusterFigures figures = cluster.getFigures();
         long lost = figures.getChunksLost();
         long misplaced = figures.getChunksMisplaced();
-        return name + known + cluster.getReplicas() + " replicas, " + figures.getFiles() + " files, "
-                + figures.getChunks() + " chunks, " + figures.getChunksBelowCopies() + " under-replicated"
+        return name + known + Quantities.count(cluster.getReplicas(), "replica") + ", "
+                + Quantities.count(figures.getFiles(), "file") + ", "
+                + Quantities.count(figures.getChunks(), "chunk") + ", " + figures.getChunksBelowCopies()
+                + " under-replicated"
                 + (lost == 0
                         ? ""
                         : ", " + lost + " " + Colours.paint(Verdict.PROBLEM, "LOST", colours)

@@ -6,6 +6,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -51,7 +52,8 @@ final class FsckCommand extends BaseCommand {
                 .forEach(one -> out.println(
                         Quoting.line(one.path() + ": " + one.problem()) + (one.repaired() ? "; deleted" : "")));
         result.skipped().forEach(out::println);
-        out.println("checked " + result.names() + " names and the contents of " + result.files() + " files: "
+        out.println("checked " + Quantities.count(result.names(), "name") + " and the contents of "
+                + Quantities.count(result.files(), "file") + ": "
                 + (result.found() == 0 ? "no inconsistencies" : result.found() + " inconsistent"));
     }
 }

@@ -41,13 +41,14 @@ final class GcCommand extends BaseCommand {
                         "  " + holder.host() + ":" + holder.mountPoint() + " holds up to " + holder.files()));
         out.println("deleted files whose data has not been released yet: " + report.waitingFiles());
         for (GarbageReport.Cluster cluster : report.clusters()) {
-            out.println("cluster " + cluster.name() + ": " + cluster.files() + " files being released, "
-                    + cluster.copies() + " chunk replicas to be deleted, "
-                    + Quantities.describeBytes(cluster.unreferencedBytes()) + " of unreferenced data on disk"
-                    + (cluster.snapshotBytes() == 0
-                            ? ""
-                            : ", " + Quantities.describeBytes(cluster.snapshotBytes()) + " held by snapshots")
-                    + (cluster.searching() ? "; garbage collection started" : ""));
+            out.println(
+                    "cluster " + cluster.name() + ": " + Quantities.count(cluster.files(), "file") + " being released, "
+                            + Quantities.count(cluster.copies(), "chunk replica") + " to be deleted, "
+                            + Quantities.describeBytes(cluster.unreferencedBytes()) + " of unreferenced data on disk"
+                            + (cluster.snapshotBytes() == 0
+                                    ? ""
+                                    : ", " + Quantities.describeBytes(cluster.snapshotBytes()) + " held by snapshots")
+                            + (cluster.searching() ? "; garbage collection started" : ""));
         }
     }
 }

@@ -119,7 +119,7 @@ class DiskFaultTest {
         stored[500_000] ^= 1;
         Files.write(file, stored);
         assertArrayEquals(bytes, read(placement));
-        assertEquals("1 n1 false", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("1 1 false", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test

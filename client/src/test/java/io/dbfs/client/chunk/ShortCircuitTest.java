@@ -158,7 +158,7 @@ final class ShortCircuitTest {
         transport = transport(true);
         nodes.store(1).delete(ID);
         assertRead(0, CHUNK_BYTES, 1, 2);
-        assertEquals("77 n1 true", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("77 1 true", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test
@@ -168,7 +168,7 @@ final class ShortCircuitTest {
             file.write(ByteBuffer.allocate(10), 3 * BLOCK + 5);
         }
         assertRead(0, CHUNK_BYTES, 1, 2);
-        assertEquals("77 n1 false", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("77 1 false", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test

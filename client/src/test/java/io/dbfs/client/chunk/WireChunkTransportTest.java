@@ -170,7 +170,7 @@ class WireChunkTransportTest {
         write(placement, bytes);
         ((MemoryChunkStore) nodes.store(1)).damage(new ChunkId(9));
         assertArrayEquals(bytes, read(placement, 0, CHUNK_BYTES));
-        assertEquals("9 n1 false", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("9 1 false", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test
@@ -180,7 +180,7 @@ class WireChunkTransportTest {
         write(placement, bytes);
         nodes.store(1).delete(new ChunkId(9));
         assertArrayEquals(bytes, read(placement, 0, CHUNK_BYTES));
-        assertEquals("9 n1 true", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("9 1 true", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test
@@ -215,8 +215,8 @@ class WireChunkTransportTest {
             assertThrows(ExecutionException.class, () -> read(missing, 0, 10));
         }
         assertEquals(connections, nodes.channels.wire().connections());
-        assertEquals("9 n1 true", reported.poll(5, TimeUnit.SECONDS));
-        assertEquals("100 n1 true", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("9 1 true", reported.poll(5, TimeUnit.SECONDS));
+        assertEquals("100 1 true", reported.poll(5, TimeUnit.SECONDS));
     }
 
     @Test

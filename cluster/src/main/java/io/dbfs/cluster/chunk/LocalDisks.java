@@ -84,11 +84,11 @@ public final class LocalDisks {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof FsException failure
                     ? failure
-                    : new FsException(Errno.ENOTCONN, "chunk " + file + " on node n" + node + ": " + e.getMessage(), e);
+                    : new FsException(Errno.ENOTCONN, "chunk " + file + " on node " + node + ": " + e.getMessage(), e);
         }
     }
 
     private static FsException timedOut(int node) {
-        return new FsException(Errno.ETIMEDOUT, "the disk of node n" + node + " is not responding");
+        return new FsException(Errno.ETIMEDOUT, "the disk of node " + node + " is not responding");
     }
 }

@@ -59,9 +59,9 @@ public final class ServedDisks {
     /** A disk that may return must look like an unreachable node, for which clients wait, and not like a lost replica. */
     FsException absent(int node) {
         return hasSeveral || disks.isEmpty()
-                ? new FsException(Errno.ENOTCONN, "node n" + node + " is not in service at this address")
+                ? new FsException(Errno.ENOTCONN, "node " + node + " is not in service at this address")
                 : new FsException(
-                        Errno.ESTALE, "the request is for node n" + node + ", but another node has this address");
+                        Errno.ESTALE, "the request is for node " + node + ", but another node has this address");
     }
 
     /** Runs a call for a disk. If the disk is absent or too far behind, {@code refused} receives the reason instead. */
@@ -75,7 +75,7 @@ public final class ServedDisks {
             try {
                 disk.calls.execute(() -> work.accept(disk));
             } catch (RejectedExecutionException e) {
-                refused.accept(Refusals.of(Errno.EAGAIN, "the disk of node n" + node + " is not responding"));
+                refused.accept(Refusals.of(Errno.EAGAIN, "the disk of node " + node + " is not responding"));
             }
         }
     }

@@ -116,7 +116,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     private static void logAdministrator(String action, int node) {
         PeerIdentity caller = Callers.IDENTITY.get();
         if (caller != null && caller.role().administers()) {
-            LOG.info("{} {} node n{}", caller, action, node);
+            LOG.info("{} {} node {}", caller, action, node);
         }
     }
 
@@ -294,14 +294,14 @@ final class MembersService extends MembersGrpc.MembersImplBase {
                 && nodes.record(node)
                         .filter(known -> !known.getAddress().equals(request.getAddress()))
                         .isPresent()) {
-            throw new FsException(Errno.ESTALE, "node n" + node + " has joined from another address");
+            throw new FsException(Errno.ESTALE, "node " + node + " has joined from another address");
         }
         if (nodes.health(node) == Health.DEAD) {
             audits.repeat(node);
         }
         requireSameCluster(request.getClusterUuid());
         if (!nodes.onHeartbeat(request)) {
-            throw new FsException(Errno.ESTALE, "node n" + node + " is unknown");
+            throw new FsException(Errno.ESTALE, "node " + node + " is unknown");
         }
         leader.propose(reported(request));
         HeartbeatReply reply = group.readNow(view -> {

@@ -271,6 +271,6 @@ final class NodeAdmission {
     }
 
     private NodeRecord require(int id) {
-        return nodes.record(id).orElseThrow(() -> new FsException(Errno.ESTALE, "node n" + id + " is unknown"));
+        return nodes.record(id).orElseThrow(() -> new FsException(Errno.ESTALE, "node " + id + " is unknown"));
     }
 }

@@ -101,7 +101,7 @@ public final class NodeLifecycle {
     }
 
     private String name(int node) {
-        return nodes.record(node).map(NodeRecord::getName).orElse("n" + node);
+        return nodes.record(node).map(NodeRecord::getName).orElse(Integer.toString(node));
     }
 
     private ContentsCommand change(NodeRecord node, NodeState state) {

@@ -48,14 +48,16 @@ public final class RemovalPolicy {
         if (!removal.alive() && removal.lastCopies() > 0) {
             throw new FsException(
                     Errno.EBUSY,
-                    node + " is dead and has the last replica of " + removal.lastCopies()
-                            + " chunks (expected: restart it first, so that they can be copied)");
+                    node + " is dead and has the last replica of " + Quantities.count(removal.lastCopies(), "chunk")
+                            + " (expected: restart it first, so that they can be copied)");
         }
         if (removal.others().size() < removal.copies()) {
             throw new FsException(
                     Errno.EBUSY,
-                    node + " is needed: without it " + removal.others().size() + " nodes are left for "
-                            + removal.copies() + " replicas of each chunk (expected: add a node first)");
+                    node + " is needed: without it "
+                            + Quantities.count(removal.others().size(), "node is", "nodes are") + " left for "
+                            + Quantities.count(removal.copies(), "replica")
+                            + " of each chunk (expected: add a node first)");
         }
         long room = removal.others().stream().mapToLong(Candidate::freeBytes).sum();
         long excess = removal.storedBytes() + removal.leavingBytes() - room;

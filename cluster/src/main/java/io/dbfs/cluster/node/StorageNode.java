@@ -232,7 +232,7 @@ final class StorageNode {
         contact.joined(reply.getClusterUuid());
         firstJoined.complete(null);
         acceptance.joined();
-        LOG.info("node {} is n{} of cluster {}", self.getName(), reply.getNodeId(), reply.getClusterUuid());
+        LOG.info("node {} has the ID {} in cluster {}", self.getName(), reply.getNodeId(), reply.getClusterUuid());
     }
 
     /** An explanation for a permanent refusal; empty for a temporary one. */

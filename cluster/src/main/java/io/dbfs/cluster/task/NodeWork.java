@@ -97,7 +97,7 @@ public final class NodeWork {
                 .filter(record -> record.getNodeId() == node)
                 .map(NodeRecord::getName)
                 .findFirst()
-                .orElse("n" + node);
+                .orElse(Integer.toString(node));
     }
 
     private void notCopied(ContentsView view, int node, ChunkId chunk) {

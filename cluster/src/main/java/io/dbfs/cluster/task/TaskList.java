@@ -55,8 +55,9 @@ final class TaskList {
      */
     ListTasksReply of(boolean rebalances, Stream<Long> merging) {
         for (HeartbeatRequest report : nodes.reports()) {
-            String node =
-                    nodes.record(report.getNodeId()).map(NodeRecord::getName).orElse("n" + report.getNodeId());
+            String node = nodes.record(report.getNodeId())
+                    .map(NodeRecord::getName)
+                    .orElse(Integer.toString(report.getNodeId()));
             report.getRunningList()
                     .forEach(task -> reply.addRunning(withFile(task).setNode(node)));
             reply.addAllWaiting(report.getWaitingList());

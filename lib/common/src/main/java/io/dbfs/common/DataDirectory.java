@@ -91,7 +91,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             path.getFileSystem().provider().checkAccess(path.resolve(LOCK_FILE));
         } catch (NoSuchFileException e) {
-            throw new DataDirectoryException("the disk is not mounted: " + path.resolve(LOCK_FILE) + " does not exist");
+            throw new DataDirectoryException("the disk is not mounted, or its files were deleted: "
+                    + path.resolve(LOCK_FILE) + " does not exist");
         }
     }
 

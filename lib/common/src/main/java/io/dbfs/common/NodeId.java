@@ -20,8 +20,9 @@ public record NodeId(int value) {
         return new NodeId(id);
     }
 
+    /** Returns the number as the tables of nodes show it. */
     @Override
     public String toString() {
-        return "n" + value;
+        return Integer.toString(value);
     }
 }

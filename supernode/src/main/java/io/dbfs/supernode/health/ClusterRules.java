@@ -42,31 +42,34 @@ final class ClusterRules {
     private static void chunks(ClusterStatus cluster, String subject, Consumer<Finding> found) {
         ClusterFigures figures = cluster.getFigures();
         if (figures.getChunksLost() > 0) {
-            found.accept(new Finding(HealthCode.CHUNKS_LOST, subject, count(figures.getChunksLost())));
+            found.accept(
+                    new Finding(HealthCode.CHUNKS_LOST, subject, Quantities.count(figures.getChunksLost(), "chunk")));
         }
         // Lost chunks count as under-replicated too, but no repair can help them.
         if (figures.getChunksBelowCopies() > figures.getChunksLost()) {
             found.accept(new Finding(
                     HealthCode.CHUNKS_UNDER_REPLICATED,
                     subject,
-                    figures.getChunksBelowCopies() + " of " + count(figures.getChunks()) + endangered(figures)));
+                    figures.getChunksBelowCopies() + " of " + Quantities.count(figures.getChunks(), "chunk")
+                            + endangered(figures)));
         }
         if (figures.getChunksOverflowed() > 0) {
             found.accept(new Finding(
                     HealthCode.DISK_CLASS_FULL,
                     subject,
-                    count(figures.getChunksOverflowed()) + "; "
+                    Quantities.count(figures.getChunksOverflowed(), "chunk") + "; "
                             + UsableDisks.of(cluster).describeClasses()));
         }
         if (figures.getChunksErasureBlocked() > 0) {
             found.accept(new Finding(
                     HealthCode.ERASURE_BLOCKED,
                     subject,
-                    count(figures.getChunksErasureBlocked()) + "; "
+                    Quantities.count(figures.getChunksErasureBlocked(), "chunk") + "; "
                             + UsableDisks.of(cluster).describeForShards()));
         }
         if (figures.getChunksMisplaced() > 0) {
-            found.accept(new Finding(HealthCode.CHUNKS_TOO_CLOSE, subject, count(figures.getChunksMisplaced())));
+            found.accept(new Finding(
+                    HealthCode.CHUNKS_TOO_CLOSE, subject, Quantities.count(figures.getChunksMisplaced(), "chunk")));
         }
     }
 
@@ -75,11 +78,9 @@ final class ClusterRules {
                 .filter(group -> group.getState().getFatalDisks() == 1)
                 .mapToLong(EncodedChunks::getChunks)
                 .sum();
-        return chunks == 0 ? "" : "; erasure coding tolerates no further failure for " + count(chunks);
-    }
-
-    private static String count(long chunks) {
-        return chunks + (chunks == 1 ? " chunk" : " chunks");
+        return chunks == 0
+                ? ""
+                : "; erasure coding tolerates no further failure for " + Quantities.count(chunks, "chunk");
     }
 
     private static void space(ClusterStatus cluster, String subject, Consumer<Finding> found) {

@@ -57,7 +57,7 @@ final class MirrorRules {
             found.accept(new Finding(
                     HealthCode.MIRROR_LAGS,
                     subject,
-                    lag.getFiles() + " files, " + Quantities.describeBytes(lag.getBytes()) + " and "
+                    Quantities.count(lag.getFiles(), "file") + ", " + Quantities.describeBytes(lag.getBytes()) + " and "
                             + Quantities.describeTime(Duration.ofSeconds(lag.getMillis() / 1000)) + " behind "
                             + pair.getPartner()));
         }

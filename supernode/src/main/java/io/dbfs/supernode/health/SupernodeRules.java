@@ -44,7 +44,7 @@ final class SupernodeRules {
                 found.accept(new Finding(
                         HealthCode.AUDIT_LOG_INCOMPLETE,
                         subject,
-                        supernode.getAuditLinesLost() + " entries were lost"));
+                        Quantities.count(supernode.getAuditLinesLost(), "entry was", "entries were") + " lost"));
             }
         }
         for (ForeignPeer peer : system.status().getForeignPeersList()) {

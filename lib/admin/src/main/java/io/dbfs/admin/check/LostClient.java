@@ -1,5 +1,6 @@
 package io.dbfs.admin.check;
 
+import com.google.common.base.Suppliers;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.MirrorAdmin;
 import io.dbfs.admin.tree.PathFinder;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Queries clusters for lost chunks, and the supernode for the paths of their files. */
@@ -56,16 +58,16 @@ final class LostClient {
     }
 
     private void listLost(ClusterStatus cluster, Progress.Step step) {
+        Supplier<Map<Integer, String>> names = Suppliers.memoize(() -> nodeNames(cluster));
         long after = 0;
         for (boolean end = false; !end; ) {
             ListLostReply page = page(cluster, after);
-            Map<Integer, String> names = page.getChunksCount() == 0 ? Map.of() : nodeNames(cluster);
             for (LostChunk lost : page.getChunksList()) {
                 if (chunks.size() == CHUNKS_MAX) {
                     complete = false;
                     return;
                 }
-                add(cluster.getName(), lost, names);
+                add(cluster.getName(), lost, names.get());
                 after = lost.getChunk().getId();
             }
             step.add(page.getChunksCount());

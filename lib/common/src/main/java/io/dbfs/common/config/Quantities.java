@@ -126,6 +126,15 @@ public final class Quantities {
                 .orElseThrow();
     }
 
+    /** Returns a number with its noun, whose plural ends in "s": {@code 1 chunk}, {@code 2 chunks}. */
+    public static String count(long count, String noun) {
+        return count(count, noun, noun + "s");
+    }
+
+    public static String count(long count, String singular, String plural) {
+        return count + " " + (count == 1 ? singular : plural);
+    }
+
     /** A human-readable size with about three digits: {@code 1.5 GiB}. */
     public static String describeBytes(long bytes) {
         double value = bytes;
