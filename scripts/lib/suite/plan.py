@@ -40,7 +40,7 @@ class Plan:
     systems: list[Job]
     # These run their servers in a single process, beside the systems.
     modules: list[Job]
-    # These run last and alone, because they would delay other tests beyond their timeouts.
+    # These run first and beside the modules only, because they would delay another system beyond its timeouts.
     isolated: list[Job]
 
 
@@ -60,12 +60,13 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
     modules = []
     for module in dict.fromkeys(test.module for test in classes):
         modules += divide([test for test in classes if test.module == module and test not in of_systems])
+    isolated_jobs = [Job((test,)) for test in isolated]
     if shuffler:
         shuffler.shuffle(systems)
-    else:
-        # Modules that come later in the build start whole systems in their tests, and take longest.
-        modules.reverse()
-    return Plan(together(architecture), systems, modules, [Job((test,)) for test in isolated])
+        # Such a run has one system at a time, and usually a time limit, which these classes would use up.
+        return Plan(together(architecture), systems + isolated_jobs, modules, [])
+    # Modules that come later in the build start whole systems in their tests, and take longest.
+    return Plan(together(architecture), systems, modules[::-1], isolated_jobs)
 
 
 def system_jobs(checkout: Checkout, classes: list[TestClass]) -> list[Job]:

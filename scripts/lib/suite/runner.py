@@ -9,7 +9,7 @@ import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from . import build
@@ -30,7 +30,9 @@ class Settings:
     system_jvms: int
     # How many JVMs run the tests of modules beside them.
     module_jvms: int
-    # Their nice value.
+    # How many of these continue with systems when the modules have finished.
+    late_system_jvms: int
+    # The nice value of the modules.
     module_nice: int
     hang_seconds: float
     # The value of time.monotonic() at which the run stops.
@@ -47,6 +49,10 @@ class Source:
 
     jobs: "queue.SimpleQueue[Job | None]"
     nice: int = 0
+    # No job starts before this is set.
+    after: threading.Event | None = None
+    # This is set when a lane has found no further job.
+    finished: threading.Event = field(default_factory=threading.Event)
 
 
 class Runner:
@@ -75,24 +81,31 @@ class Runner:
             remove_scratch(link)
 
     def run_lanes(self, plan: Plan) -> None:
-        systems, modules = as_queue(plan.systems), as_queue(plan.architecture + plan.modules)
-        lanes = [[Source(systems), Source(modules)] for _ in range(self.settings.system_jvms if self.isolation else 1)]
-        lanes += [[Source(modules, self.settings.module_nice)] for _ in range(self.settings.module_jvms)]
+        settings = self.settings
+        isolated, modules = Source(as_queue(plan.isolated)), Source(as_queue(plan.architecture + plan.modules))
+        systems = Source(as_queue(plan.systems), after=isolated.finished)
+        more_systems, late_systems = (settings.system_jvms - 1, settings.late_system_jvms) if self.isolation else (0, 0)
+        lanes = [[isolated, systems, modules]] + [[systems, modules]] * more_systems
+        for lane in range(settings.module_jvms):
+            lanes.append([replace(modules, nice=settings.module_nice), *([systems] if lane < late_systems else [])])
         with ThreadPoolExecutor(len(lanes)) as threads:
             try:
                 for running in [threads.submit(self.run_lane, *lane) for lane in enumerate(lanes)]:
                     running.result()
-                threads.submit(self.run_lane, 0, [Source(as_queue(plan.isolated))]).result()
             finally:
                 self.stopped.set()
+                isolated.finished.set()
 
     def run_lane(self, lane: int, sources: list[Source]) -> None:
         for source in sources:
+            if source.after:
+                source.after.wait()
             while not self.is_over() and (job := source.jobs.get()):
                 # After a crash, a new JVM runs the remaining classes.
                 while job.classes and not self.is_over():
                     job = job.without(self.run_job(job, lane, source.nice))
             source.jobs.put(None)
+            source.finished.set()
 
     def run_job(self, job: Job, lane: int, nice: int) -> set[str]:
         """Returns the names of the classes that have a result."""

@@ -19,9 +19,11 @@ GATE, ALL = "gate", "all"
 # Longer than any single wait of a test, so that the test can report what it was waiting for.
 HANG_SECONDS = 15 * 60
 # Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
-# longest, so two of them run at a time. Fewer other tests compete with them, and at a lower priority.
+# longest, so two of them run at a time. Fewer other tests compete with them, and at a lower priority. When those have
+# finished, a third system takes their place.
 SYSTEM_JVMS = {GATE: 1, ALL: 2}
 MODULE_JVMS = {GATE: 3, ALL: 2}
+LATE_SYSTEM_JVMS = {GATE: 0, ALL: 1}
 MODULE_NICE = {GATE: 0, ALL: 5}
 
 
@@ -117,6 +119,7 @@ class Run:
             system_jvms=SYSTEM_JVMS[self.suite] if options.is_standard() else 1,
             # Output on the terminal is only readable if one JVM runs at a time.
             module_jvms=0 if options.only else MODULE_JVMS[self.suite],
+            late_system_jvms=LATE_SYSTEM_JVMS[self.suite] if options.is_standard() else 0,
             module_nice=MODULE_NICE[self.suite],
             # Single tests outside the two suites can run for hours.
             hang_seconds=math.inf if options.only or options.tag or options.properties else HANG_SECONDS,

@@ -156,34 +156,41 @@ final class SuiteIT {
     }
 
     @Test
-    void anIsolatedClassRunsAfterAllOthers() throws IOException {
-        for (String name : List.of("BusyIT", "StressIT")) {
-            checkout.addClass(name, "@org.junit.jupiter.api.parallel.Isolated", """
-                @Test void isLast() throws Exception {
-                    assertTrue(Files.readString(Path.of("../../output")).contains("2/4]"));
+    void anIsolatedClassRunsBesideTheModulesAndBeforeTheOtherSystems() throws IOException {
+        checkout.addClass("BusyIT", "@org.junit.jupiter.api.parallel.Isolated", """
+                @Test void outlastsTheModules() throws Exception {
+                  io.dbfs.test.harness.Await.until(
+                      "the modules have finished",
+                      java.time.Duration.ofMinutes(2),
+                      () -> Files.readString(Path.of("../../output")).contains("GoodTest"));
                 }
                 """);
-        }
-        checkout.addClass("QuietIT", "@Test void works() {}");
+        checkout.addSystemClass("QuietIT", """
+                @Test void isLast() throws Exception {
+                  assertTrue(Files.readString(Path.of("../../output")).contains("BusyIT"));
+                }
+                """);
 
-        assertEnd(0, checkout.run("$suite test --all >../output; cat ../output"), "\n4 passed, 0 failed, 0 skipped\n");
+        assertEnd(0, checkout.run("$suite test --all >../output; cat ../output"), "\n3 passed, 0 failed, 0 skipped\n");
     }
 
     @Test
-    void theCompleteSuiteRunsTwoSystemsAtEqualPriority() throws IOException {
+    void theCompleteSuiteRunsThreeSystemsAtEqualPriorityAfterTheModules() throws IOException {
         assumeTrue(User.isRoot(), "namespaces need root");
-        for (String name : List.of("FirstIT", "SecondIT")) {
+        for (String name : List.of("FirstIT", "SecondIT", "ThirdIT")) {
             checkout.addSystemClass(name, """
-                    @Test void meetsTheOther() throws Exception {
+                    @Test void meetsTheOthers() throws Exception {
                       Files.write(Path.of("../..", "%s"), new ProcessBuilder("nice").start().getInputStream().readAllBytes());
                       io.dbfs.test.harness.Await.until(
-                          "both run", java.time.Duration.ofMinutes(2), () -> flag("FirstIT") && flag("SecondIT"));
+                          "all run",
+                          java.time.Duration.ofMinutes(2),
+                          () -> flag("FirstIT") && flag("SecondIT") && flag("ThirdIT"));
                     }
                     """.formatted(name));
         }
 
-        assertEnd(0, checkout.run("$suite test --all"), "\n3 passed, 0 failed, 0 skipped\n");
-        assertEnd(0, checkout.run("cmp ../FirstIT ../SecondIT"));
+        assertEnd(0, checkout.run("$suite test --all"), "\n4 passed, 0 failed, 0 skipped\n");
+        assertEnd(0, checkout.run("cmp ../FirstIT ../SecondIT && cmp ../FirstIT ../ThirdIT"));
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the {@link Thrasher}. {@code scripts/system-tests/thrash} sets the properties of the long run. */
-@Isolated("its processes leave no CPU time to other tests")
+@Isolated("its processes leave no CPU time to another system")
 @Timeout(value = 7, unit = TimeUnit.DAYS)
 final class ThrasherIT {
     private static final Path EVIDENCE = Path.of("target/thrasher").toAbsolutePath();
