@@ -8,6 +8,7 @@ import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChangesGrpc;
 import io.dbfs.proto.WatchReply;
 import io.dbfs.proto.WatchRequest;
+import io.dbfs.rpc.TransportFailures;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -93,7 +94,7 @@ public final class InvalidationStream {
 
         @Override
         public void onError(Throwable failure) {
-            listener.ended(Status.fromThrowable(failure).toString());
+            listener.ended(TransportFailures.reason(Status.fromThrowable(failure)));
         }
 
         @Override

@@ -57,7 +57,7 @@ final class DescribedPorts implements WireLocator {
         try {
             return reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).getPort();
         } catch (ExecutionException e) {
-            throw new IOException(Status.fromThrowable(e).toString(), e);
+            throw new IOException(TransportFailures.reason(Status.fromThrowable(e)), e);
         } catch (TimeoutException e) {
             reply.cancel(true);
             throw new IOException(address + " did not answer within " + TIMEOUT_SECONDS + " s");

@@ -82,4 +82,11 @@ final class QuantitiesTest {
         assertEquals("90s", Quantities.text(Duration.ofSeconds(90)));
         assertEquals("10m", Quantities.text(Duration.ofMinutes(10)));
     }
+
+    @Test
+    void onlyACountOfOneHasASingularNoun() {
+        assertEquals("0 chunks", Quantities.count(0, "chunk"));
+        assertEquals("1 chunk", Quantities.count(1, "chunk"));
+        assertEquals("2 directories", Quantities.count(2, "directory", "directories"));
+    }
 }

@@ -14,6 +14,7 @@ import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.rpc.RpcServer;
+import io.dbfs.testing.TestPorts;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -110,6 +111,16 @@ class WireChannelTest {
             assertEquals("" + chunks, call(0, chunks, CallOptions.DEFAULT));
         }
         assertEquals(4, counter.count("dbfs.v1.ChunkControl/SyncChunks"));
+    }
+
+    @Test
+    void aServerThatIsDownIsReportedWithoutAStackTrace() throws IOException {
+        address = "127.0.0.1:" + TestPorts.next();
+
+        StatusRuntimeException failure =
+                assertThrows(StatusRuntimeException.class, () -> call(0, 1, CallOptions.DEFAULT));
+
+        assertEquals("UNAVAILABLE: " + address + ": connection refused", failure.getMessage());
     }
 
     @Test
