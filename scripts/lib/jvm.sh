@@ -97,7 +97,7 @@ share_classes() {
     fi
   fi
   # Without a message, the JVM ignores an archive that does not match.
-  [[ ! -f $archive ]] || jvm+=(-XX:SharedArchiveFile="$archive" -Xlog:cds=off -Xlog:cds+dynamic=off)
+  [[ ! -f $archive ]] || jvm+=(-XX:SharedArchiveFile="$archive" '-Xlog:cds*=off,aot*=off')
 }
 
 # class_archive KIND: the file for this JVM.
@@ -108,9 +108,9 @@ class_archive() {
   echo "$folder/$1-$(stat -Lc %Y "$JAVA_HOME/lib/server/libjvm.so" 2>/dev/null || true).jsa"
 }
 
-# archive_commands FILE CLASSPATH
+# archive_commands FILE CLASSPATH: makes an archive without a running system. archive-daemons replaces it with a better one.
 archive_commands() {
-  # A command that fails to connect to port 1 loads nearly all classes that other commands need.
+  # A command that fails to connect to port 1 loads two thirds of the classes that other commands need.
   "$JAVA_HOME/bin/java" "${jvm[@]}" -XX:ArchiveClassesAtExit="$1.$$" -cp "$2" io.dbfs.cli.Dbfs \
     status --supernodes 127.0.0.1:1 >/dev/null 2>&1 || true
   [[ ! -f $1.$$ ]] || mv -f "$1.$$" "$1"
