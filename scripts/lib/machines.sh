@@ -32,13 +32,15 @@ finish() {
   exit "$status"
 }
 
-# await SECONDS WHAT COMMAND...: repeats a command until it succeeds.
+# await SECONDS WHAT COMMAND...: repeats a command until it succeeds. After each attempt it pauses for twice as long as the attempt
+# took, from 0.5 to 5 seconds, because a command that starts a JVM would otherwise keep a CPU busy.
 await() {
-  local end=$((SECONDS + $1)) what=$2
+  local end=$((SECONDS + $1)) what=$2 began pause
   shift 2
-  until "$@"; do
+  until began=${EPOCHREALTIME//[!0-9]/} && "$@"; do
     ((SECONDS < end)) || die "$program: not so in time: $what"
-    sleep 0.5
+    pause=$((2 * (${EPOCHREALTIME//[!0-9]/} - began) / 1000))
+    sleep "$((pause < 500 ? 500 : pause > 5000 ? 5000 : pause))e-3"
   done
 }
 

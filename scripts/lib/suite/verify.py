@@ -8,6 +8,7 @@ from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from . import explore, summary
 from .checkout import Checkout
@@ -34,39 +35,42 @@ def scripts(*commands: str) -> list[str]:
     return [f"{SYSTEM_TESTS}/{command}" for command in commands]
 
 
-# The longest steps come first, so that no CPU is left idle at the end.
+# The longest step comes first, then those that use the ports of the host and therefore run in turn. The others follow
+# from long to short, so that no CPU is left idle at the end.
 STEPS = {
     "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
                     scripts("systemd-test three_hosts from_init from_release boots restarts encrypted_restore",
                             "systemd-test many_disks")),
-    "programs": Step("git, SQLite, PostgreSQL, rsync, Maven and others, on DBFS and on the local disk",
-                     scripts("programs"), uses_host_ports=True),
-    "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
-                    scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
-    "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
-               scripts("s3"), uses_host_ports=True),
-    "site": Step("the loss of a site and its restore from content backups, on Debian machines with systemd",
-                 scripts("systemd-test site_loss")),
-    "backups": Step("content backups with two restic versions and remote targets; includes site; needs micromamba",
-                    scripts("backups"), uses_host_ports=True, includes=("site",)),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
+    "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
+               scripts("s3"), uses_host_ports=True),
+    "backups": Step("content backups with two restic versions and remote targets; includes site; needs micromamba",
+                    scripts("backups"), uses_host_ports=True, includes=("site",)),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
                  scripts("sdks"), uses_host_ports=True),
-    "clusters": Step("a second cluster of storage nodes, on Debian machines with systemd",
-                     scripts("systemd-test second_cluster")),
+    "maven": Step("a Maven build on DBFS and on the local disk",
+                  scripts("programs --only maven"), uses_host_ports=True),
+    "programs": Step("git, SQLite, PostgreSQL, rsync and others, on DBFS and on the local disk; includes maven",
+                     scripts("programs --offline"), includes=("maven",)),
+    "browser": Step("the web console in Chromium, with screenshots in test/target", ["scripts/test --tag browser"]),
+    "site": Step("the loss of a site and its restore from content backups, on Debian machines with systemd",
+                 scripts("systemd-test site_loss")),
     "machines": Step("an installation on three Debian machines, one of which is lost and replaced",
                      scripts("machines")),
-    "browser": Step("the web console in Chromium, with screenshots in test/target", ["scripts/test --tag browser"]),
+    "clusters": Step("a second cluster of storage nodes, on Debian machines with systemd",
+                     scripts("systemd-test second_cluster")),
     "container": Step("three hosts in containers with memory limits and read-only filesystems",
                       scripts("container-test")),
-    "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
-    "quickstart": Step("the quick start of the README, in a new clone of the current commit",
-                       scripts("systemd-test from_readme"), uses_host_ports=True),
-    "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
     "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions",
                   scripts("samba", "systemd-test file_servers")),
+    "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
+    "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
     "nfs": Step("a mount exported over NFS: locks, and a server that is killed during a copy", scripts("nfs")),
+    "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
+                    scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
+    "quickstart": Step("the quick start of the README, in a new clone of the current commit",
+                       [f"nice -n 19 {SYSTEM_TESTS}/systemd-test from_readme"], uses_host_ports=True),
     "kubernetes": Step("a three-host Kubernetes cluster; skipped without Kubernetes and micromamba",
                        scripts("kubernetes-test")),
     "helm": Step("helm install, upgrade and uninstall in such a cluster", scripts("kubernetes-test helm")),
@@ -116,8 +120,13 @@ def run(name: str, is_over: Callable[[], bool]) -> Result:
 
 
 def may_overlap(first: str, second: str) -> bool:
-    """Kubernetes and the parts of scripts/explore need the whole host. So does the upgrade, which measures stalls."""
-    if not {first, second} <= STEPS.keys() - {"kubernetes", "helm", "upgrade"}:
+    """Kubernetes and the parts of scripts/explore need the whole host.
+
+    The upgrade measures stalls, so only the quick start runs beside it. That is mostly a build, at the lowest priority.
+    """
+    if {first, second} == {"upgrade", "quickstart"}:
+        return True
+    if not {first, second} <= STEPS.keys() - {"kubernetes", "helm", "upgrade", "quickstart"}:
         return False
     return not (STEPS[first].uses_host_ports and STEPS[second].uses_host_ports)
 
@@ -175,5 +184,8 @@ def main(checkout: Checkout, arguments: list[str]) -> int:
     print_outcome(build, log_of("build"))
     if build.failures:
         return summary.conclude_steps([build], build.seconds)
-    run_all(names or record.not_run(), record)
+    # In this directory, the first step that needs the package or an installed machine leaves it for the others.
+    with TemporaryDirectory(prefix="shared.", dir=log_of("build").parent.resolve()) as shared:
+        os.environ["DBFS_VERIFY_SHARED"] = shared
+        run_all(names or record.not_run(), record)
     return summary.conclude_steps([record.results[name] for name in names or record.plan], time.monotonic() - start)

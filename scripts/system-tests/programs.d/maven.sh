@@ -1,6 +1,7 @@
 # A Maven build inside the mount: three modules of this repository, generated sources, javac with its plugins, jars; clean and again.
 # deadline: 1200
 # heavy: yes
+# network: yes
 mkdir tree
 cp -r "$ROOT/pom.xml" "$ROOT/.mvn" tree/
 for module in proto testing lib/native; do

@@ -251,6 +251,30 @@ final class SuiteIT {
     }
 
     @Test
+    void verifyRunsTheQuickStartBesideTheUpgrade() throws IOException {
+        assumeTrue(checkout.run("unshare --net --pid --fork true").status() == 0, "not root: cannot create namespaces");
+        addSteps();
+        checkout.addScript(
+                "scripts/system-tests/upgrade",
+                "until grep -q systemd-test ../ran; do sleep 0.05; done; echo $1 >>../ran");
+
+        assertEnd(0, checkout.run("$suite verify nfs upgrade quickstart"), "\n3 passed, 0 failed");
+        assertEquals(
+                "nfs\nsystemd-test\n0.1.0\n0.2.0\n0.3.0\n",
+                checkout.run("cat ../ran").text());
+    }
+
+    @Test
+    void theStepsOfVerifyShareADirectoryUntilTheRunEnds() throws IOException {
+        addSteps();
+        checkout.addScript("scripts/system-tests/s3", "touch \"$DBFS_VERIFY_SHARED/package\"");
+        checkout.addScript("scripts/system-tests/sdks", "ls \"$DBFS_VERIFY_SHARED/package\" >../shared");
+
+        assertEnd(0, checkout.run("$suite verify s3 sdks"), "\n2 passed, 0 failed");
+        assertEnd(0, checkout.run("test ! -e \"$(cat ../shared)\""));
+    }
+
+    @Test
     void verifyOfBackupsIncludesTheLossOfASite() throws IOException {
         addSteps();
 
