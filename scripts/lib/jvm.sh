@@ -111,10 +111,18 @@ class_archive() {
 # archive_commands FILE CLASSPATH: makes an archive without a running system. archive-daemons replaces it with a better one.
 archive_commands() {
   # A command that fails to connect to port 1 loads two thirds of the classes that other commands need.
-  "$JAVA_HOME/bin/java" "${jvm[@]}" -XX:ArchiveClassesAtExit="$1.$$" -cp "$2" io.dbfs.cli.Dbfs \
-    status --supernodes 127.0.0.1:1 >/dev/null 2>&1 || true
+  limited_java "${jvm[@]}" -XX:ArchiveClassesAtExit="$1.$$" -cp "$2" io.dbfs.cli.Dbfs \
+    status --supernodes 127.0.0.1:1 >/dev/null 2>&1 || ! was_killed $? || rm -f "$1.$$"
   [[ ! -f $1.$$ ]] || mv -f "$1.$$" "$1"
 }
+
+# The time limit for a JVM that writes an archive or a list of classes, so that one that hangs cannot block an installation.
+archive_seconds_max=120
+
+limited_java() { timeout --foreground --signal KILL "$archive_seconds_max" "$JAVA_HOME/bin/java" "$@"; }
+
+# was_killed STATUS: before coreutils 9.1, `timeout` exits with 124 even if it has sent SIGKILL.
+was_killed() { [[ $1 -eq 137 || $1 -eq 124 ]]; }
 
 # role_of ARGUMENT...: the role whose flags a command line needs. A command that only starts a background server is a tool.
 role_of() {

@@ -1,5 +1,6 @@
 package io.dbfs.test.scripts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -7,29 +8,129 @@ import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Runs the scripts that build the class archives in an installation whose JVM is a shell script. */
 final class ClassArchiveTest {
     private static final Path LIB = Path.of("").toAbsolutePath().resolveSibling("scripts/lib");
 
     @TempDir
-    Path directory;
+    private Path directory;
+
+    @BeforeEach
+    void install() throws IOException {
+        assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "FUSE is not available");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.writeString(bin.resolve("java"), """
+                #!/bin/bash
+                echo "$@" >>"$JAVA_HOME/calls"
+                [[ $* =~ (ArchiveClassesAtExit|DumpLoadedClassList|SharedArchiveFile)=([^ ]*) ]] || exit 0
+                output=${BASH_REMATCH[2]}
+                case $* in
+                  *' up '*)
+                    eval "$ON_START"
+                    trap 'eval "$ON_STOP"; echo daemons >"$output"; exit' TERM
+                    mkdir "$DBFS_RUN"
+                    touch "$DBFS_RUN/record.json" "$JAVA_HOME/mounted"
+                    while sleep 0.05; do :; done
+                    ;;
+                  *-Xshare:dump*) eval "$ON_DUMP"; echo linked >"$output" ;;
+                  *) eval "$ON_COMMAND"; echo small >"$output" ;;
+                esac
+                """);
+        Files.writeString(bin.resolve("grep"), """
+                #!/bin/bash
+                [[ $* == */proc/self/mounts ]] || exec /bin/grep "$@"
+                test -e "$JAVA_HOME/mounted"
+                """);
+        Files.writeString(bin.resolve("timeout"), """
+                #!/bin/bash
+                [[ $ON_DUMP != *sleep* || $* != *-Xshare:dump* ]] || set -- "${@/#120/0.1}"
+                if [[ -n $ON_STOP && $2 == tail ]]; then
+                  /usr/bin/timeout 60 sh -c 'until [ -e "$JAVA_HOME/stopping" ]; do sleep 0.05; done'
+                  exit 124
+                fi
+                exec /usr/bin/timeout "$@"
+                """);
+        Shell.run(
+                directory,
+                "chmod +x bin/*; mkdir -p scripts/lib; cp '%s'/{archive-*,*.sh} scripts/lib/".formatted(LIB));
+    }
 
     /** The archive is built in the background while the first real server starts. */
     @Test
-    void theTemporarySystemLeavesThePortOfTheConsoleFree() throws IOException {
-        assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "FUSE is not available");
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
-        Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("java"), """
-                #!/bin/sh
-                echo "$@" >>"$JAVA_HOME/calls"
-                """);
-        String calls = Shell.run(directory, """
-                chmod +x bin/java
-                ! JAVA_HOME=$PWD '%s/archive-daemons' "$PWD/archive" "$PWD/dbfs.jar"
-                grep ArchiveClassesAtExit calls
-                """.formatted(LIB));
-        assertTrue(calls.contains(" --console off"), calls);
+    void theTemporarySystemLeavesThePortOfTheConsoleFree() {
+        build("");
+
+        String call = Shell.run(directory, "grep ' up ' calls");
+        assertTrue(call.contains(" --console off"), call);
+    }
+
+    @Test
+    void theArchivesOfAnotherJavaAreReplacedAndEachArchiveIsWrittenOnce() {
+        Shell.run(directory, "echo old | tee commands-1.jsa daemons-1.jsa");
+
+        assertEquals("status 0\nlinked\ndaemons\n", build(""));
+        assertEquals("1\n", Shell.run(directory, "grep -c ArchiveClassesAtExit calls"));
+    }
+
+    @Test
+    void aFailedArchiveOfCommandsIsReportedAndReplacedByTheSmallerOne() {
+        assertEquals("""
+                dbfs: the class archive of commands was not written: no space
+                status 1
+                small
+                daemons
+                """, build("ON_DUMP='echo no space; exit 1'"));
+    }
+
+    @Test
+    void aJvmThatHangsIsKilled() {
+        assertEquals("""
+                dbfs: the class archive of commands was not written: the JVM was killed; its time limit is 120 seconds
+                status 1
+                small
+                daemons
+                """, build("ON_DUMP='exec sleep 20'"));
+    }
+
+    @Test
+    void aSystemThatDoesNotStartIsReported() {
+        assertEquals("""
+                dbfs: the system for the class archives has failed: no memory
+                status 1
+                small
+                """, build("ON_START='echo no memory; exit 1'"));
+    }
+
+    @Test
+    void aSystemThatHangsIsKilled() {
+        assertEquals("""
+                dbfs: the system for the class archives has failed: the JVM was killed; its time limit is 360 seconds
+                status 1
+                small
+                """, build("ON_STOP='touch $JAVA_HOME/stopping; exec sleep 20'"));
+    }
+
+    @Test
+    void aMissingArchiveOfCommandsIsReported() {
+        Shell.run(directory, "echo daemons >daemons-.jsa");
+
+        String result = build("ON_COMMAND='exit 1'");
+        assertTrue(result.contains("/commands-.jsa: not written; ") && result.endsWith("status 1\ndaemons\n"), result);
+    }
+
+    /** Returns the errors, the exit status and the contents of the archives. */
+    private String build(String variables) {
+        return Shell.run(directory, """
+                status=0
+                %s JAVA_HOME=$PWD PATH=$PWD/bin:$PATH scripts/lib/archive-classes 2>errors || status=$?
+                sed '/building the class archives/d' errors
+                echo "status $status"
+                cat *.jsa
+                """.formatted(variables));
     }
 }
