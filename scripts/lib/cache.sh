@@ -21,3 +21,7 @@ cached() {
   # shellcheck disable=SC2034 # This is the result.
   cached=$directory
 }
+
+# shared NAME COMMAND...: like `cached`, but for what depends on the tree under test. The steps of one run of scripts/verify
+# share it; otherwise it is in $place.
+shared() { test_cache=${DBFS_VERIFY_SHARED:-${place:?}/built-once} cached "$@"; }

@@ -23,6 +23,14 @@ contain() {
   exit "$status"
 }
 
+# use_private_network COMMAND ARGUMENT...: called by a script with its own command line, which it runs again under `isolate`.
+# Returns in that second run, or if namespaces are not available. Needs $root.
+use_private_network() {
+  local isolate=${root:?}/scripts/lib/isolate
+  [[ -z ${DBFS_PRIVATE_NETWORK:-} ]] && "$isolate" true 2>/dev/null || return 0
+  DBFS_PRIVATE_NETWORK=1 exec "$isolate" "$@"
+}
+
 # private_namespaces: network namespaces created from now on are only visible here, and are removed with this namespace.
 private_namespaces() {
   [[ -n ${DBFS_CONTAINED:-} ]] || return 0

@@ -18,7 +18,7 @@ forget_containers() {
 }
 
 podman() {
-  command podman --root "$home/images" --runroot "$home/state" --storage-driver vfs --cgroup-manager cgroupfs --events-backend file \
+  command podman --root "$home/storage" --runroot "$home/state" --storage-driver overlay --cgroup-manager cgroupfs --events-backend file \
     --runtime runc "$@"
 }
 
@@ -31,15 +31,14 @@ build_image() {
 # build_dbfs_image NAME: the image of deploy/container, on a base of its own, unless it has been made of the same build before.
 build_dbfs_image() {
   local contents file=$root/deploy/container/Dockerfile
-  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,java,jvm,keeper}.sh}; } | sha256sum | cut -c 1-32)
+  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{archive-*,{packages,java,jvm,keeper}.sh}}; } | sha256sum | cut -c 1-32)
   [[ $(podman image inspect --format '{{index .Labels "contents"}}' "$1" 2>/dev/null) != "$contents" ]] || return 0
   if ! podman image exists "$base"; then
     require_debian trixie
     tar -c -C "$cached" . | podman import - "$base" >/dev/null
   fi
-  mkdir "$place/package"
-  make_deb "$version" "$place/package/dbfs.deb"
-  build_image "$1" "$place/package" "$file" --build-arg PACKAGE=dbfs.deb --label "contents=$contents"
+  require_package "$version"
+  build_image "$1" "${package%/*}" "$file" --build-arg PACKAGE=dbfs.deb --label "contents=$contents"
 }
 
 # await SECONDS WHAT COMMAND...

@@ -1,6 +1,7 @@
 # Makes the Debian package from a build. Sourced, not run; needs $root, packages.sh and layout.sh.
 # shellcheck shell=bash
 
+. "$root/scripts/lib/cache.sh"
 . "$root/scripts/lib/package-tree.sh"
 . "$root/scripts/lib/wheel.sh"
 
@@ -20,6 +21,19 @@ make_deb() (
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$tree" "$2.new" >/dev/null
   mv "$2.new" "$2"
 )
+
+# require_package VERSION: for tests; builds DBFS and its package, and sets $package to that file.
+require_package() {
+  require_build
+  shared package make_package_in "$1"
+  package=$cached/dbfs.deb
+}
+
+# make_package_in VERSION DIR
+make_package_in() {
+  mkdir "$2"
+  make_deb "$1" "$2/dbfs.deb"
+}
 
 # add_python TREE: installs the Python client for the system's interpreter, and keeps its wheel for virtual environments.
 add_python() {

@@ -74,8 +74,8 @@ encrypted_restore() {
   await_healthy 3 3
   await 60 "all servers are encrypted" are_all_encrypted
   check_files 'restored and rebooted' b b
+  lose_all
   for host in a b c; do
-    lose "$host"
     umount "$place/$host.data"
     rm -r "$place/$host".{data,image}
   done

@@ -22,12 +22,8 @@ check_file_servers() {
 }
 
 file_servers() {
-  local host unit
-  # NFS-Ganesha needs this system call, which containers do not have by default.
-  # shellcheck disable=SC2034 # power_on uses it.
-  local machine_options=(--system-call-filter=open_by_handle_at)
-  power_on_installed a b c
-  follow 'three hosts'
+  local unit
+  require_three_hosts
   download a samba samba-vfs-modules acl smbclient nfs-ganesha nfs-ganesha-vfs libnfs-utils
   # This unit of the kernel's NFS client cannot start in a container.
   on a systemctl mask --quiet run-rpc_pipefs.mount
@@ -48,5 +44,5 @@ file_servers() {
     on a systemctl show --value -p After $unit | grep -w srv-dbfs.mount >/dev/null || die "systemd-test: $unit does not follow its mount"
   done
   check_file_servers after
-  for host in a b c; do lose "$host"; done
+  await_healthy 3 3
 }

@@ -63,9 +63,10 @@ in_cgroup() {
 
 # power_on HOST: starts a machine with its existing disk, or a new one. A data disk in $place/HOST.data appears as /srv/dbfs.
 power_on() {
-  local disk=$place/$1 host binds=(--bind=/dev/fuse)
+  local disk=$place/$1 host binds=(--bind=/dev/fuse) layers=$tree
   mkdir -p "$disk"/{written,work,root}
-  mount -t overlay overlay -o "lowerdir=$tree,upperdir=$disk/written,workdir=$disk/work" "$disk/root"
+  [[ ! -L $disk/layer ]] || layers=$(readlink "$disk/layer"):$layers
+  mount -t overlay overlay -o "lowerdir=$layers,upperdir=$disk/written,workdir=$disk/work" "$disk/root"
   # Journals outlive a reboot.
   mkdir -p "$disk/root/var/log/journal"
   echo "$1" >"$disk/root/etc/hostname"
@@ -78,6 +79,25 @@ power_on() {
     --hostname="$1" --network-namespace-path="/run/netns/$1" "${binds[@]}" "${machine_options[@]}" </dev/null >"$place/$1.console" 2>&1 &
   machine[$1]=$!
   await 90 "machine $1 is up" is_up "$1"
+}
+
+# save_layer HOST DIR: shuts a new machine down, and moves what it has written to DIR. An installation spends most of its time
+# on the class archives, so a test runs it once and starts its machines from this layer.
+save_layer() {
+  power_off "$1"
+  rm -r "$place/$1/written/var/log/journal"
+  mv "$place/$1/written" "$2"
+  rm -r "${place:?}/$1"
+}
+
+# power_on_from LAYER HOST...: starts new machines with the files of a layer, which stays as it is.
+power_on_from() {
+  local host
+  for host in "${@:2}"; do
+    mkdir "$place/$host"
+    ln -s "$1" "$place/$host/layer"
+    power_on "$host"
+  done
 }
 
 # on HOST COMMAND...: runs a command on a machine, as root.

@@ -54,5 +54,4 @@ many_disks() {
   add_and_merge_disks
   boot_without_disks
   check_files "disks mounted" c b
-  for host in a b c; do lose "$host"; done
 }

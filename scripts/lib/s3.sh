@@ -8,7 +8,7 @@ use_conda_programs() {
   shift
   if [[ -z ${DBFS_S3_PROGRAMS:-} ]]; then
     command -v micromamba >/dev/null || die "micromamba is missing; install it to get these from conda-forge: $*"
-    micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "$@"
+    micromamba create --quiet --yes --no-pyc --prefix "$prefix" --override-channels --channel conda-forge "$@"
   fi
   PATH=$prefix/bin:$PATH
 }

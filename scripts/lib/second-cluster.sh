@@ -46,8 +46,8 @@ check_cluster_outage() {
 
 second_cluster() {
   local host
-  power_on_installed a b c d e f g
-  follow 'three hosts'
+  require_three_hosts
+  power_on_installed d e f g
   run_on a 'dbfs cluster set main --replicas 3'
   check_files 'one cluster' a b
   follow 'second cluster'
@@ -67,5 +67,4 @@ second_cluster() {
   run_on a 'dbfs cluster mirror second standby'
   run_on g "dbfs join $TOKEN --address g --new-cluster standby"
   await_healthy 3 7
-  for host in a b c d e f g; do lose "$host"; done
 }

@@ -96,5 +96,4 @@ site_loss() {
   follow 'restore with restic' d
   on d python3 backup_tree.py portable /restored/dbfs | diff "$place/portable" - || die "systemd-test: restic has restored other files"
   echo "restic alone has restored the same $(wc -l <"$place/portable") files"
-  for host in a b c d; do lose "$host"; done
 }

@@ -1,11 +1,14 @@
 """The command scripts/verify."""
 
 import argparse
+import fcntl
 import os
+import shutil
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -38,9 +41,9 @@ def scripts(*commands: str) -> list[str]:
 # The longest step comes first, then those that use the ports of the host and therefore run in turn. The others follow
 # from long to short, so that no CPU is left idle at the end.
 STEPS = {
-    "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
-                    scripts("systemd-test three_hosts from_init from_release boots restarts encrypted_restore",
-                            "systemd-test many_disks")),
+    "systemd": Step("the commands of the README and the manual, on Debian machines with systemd; includes clusters",
+                    scripts("systemd-test from_init from_release boots restarts encrypted_restore many_disks"),
+                    includes=("clusters",)),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
     "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
@@ -49,22 +52,22 @@ STEPS = {
                     scripts("backups"), uses_host_ports=True, includes=("site",)),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
                  scripts("sdks"), uses_host_ports=True),
-    "maven": Step("a Maven build on DBFS and on the local disk",
-                  scripts("programs --only maven"), uses_host_ports=True),
-    "programs": Step("git, SQLite, PostgreSQL, rsync and others, on DBFS and on the local disk; includes maven",
-                     scripts("programs --offline"), includes=("maven",)),
+    "maven": Step("a Maven build on a mount",
+                  scripts("programs --no-compare --only maven"), uses_host_ports=True),
+    "programs": Step("git, SQLite, PostgreSQL, rsync and others on a mount; includes maven",
+                     scripts("programs --no-compare --offline"), includes=("maven",)),
+    "clusters": Step("three Debian machines that lose power in turn, run file servers, and get a second cluster",
+                     scripts("systemd-test three_hosts file_servers second_cluster")),
     "browser": Step("the web console in Chromium, with screenshots in test/target", ["scripts/test --tag browser"]),
     "site": Step("the loss of a site and its restore from content backups, on Debian machines with systemd",
                  scripts("systemd-test site_loss")),
     "machines": Step("an installation on three Debian machines, one of which is lost and replaced",
                      scripts("machines")),
-    "clusters": Step("a second cluster of storage nodes, on Debian machines with systemd",
-                     scripts("systemd-test second_cluster")),
     "container": Step("three hosts in containers with memory limits and read-only filesystems",
                       scripts("container-test")),
-    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions",
-                  scripts("samba", "systemd-test file_servers")),
     "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
+    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions; includes clusters",
+                  scripts("samba"), includes=("clusters",)),
     "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
     "nfs": Step("a mount exported over NFS: locks, and a server that is killed during a copy", scripts("nfs")),
     "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
@@ -151,6 +154,21 @@ def run_all(names: list[str], record: Record) -> None:
             stopped.set()
 
 
+@contextmanager
+def shared_directory() -> Iterator[str]:
+    """In this directory, the first step that needs the package or an installed machine leaves it for the others."""
+    parent = log_of("build").parent.resolve()
+    with (parent / "lock").open("w") as lock:
+        # Each run holds a shared lock. Without another run, the existing directories are from runs that were killed.
+        with suppress(BlockingIOError):
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            for abandoned in parent.glob("shared.*"):
+                shutil.rmtree(abandoned)
+        fcntl.flock(lock, fcntl.LOCK_SH)
+        with TemporaryDirectory(prefix="shared.", dir=parent) as directory:
+            yield directory
+
+
 def parse(arguments: list[str]) -> argparse.Namespace:
     if "--status" in arguments:
         raise UsageError("--status: no such option; scripts/test --status shows the results of the steps")
@@ -184,8 +202,7 @@ def main(checkout: Checkout, arguments: list[str]) -> int:
     print_outcome(build, log_of("build"))
     if build.failures:
         return summary.conclude_steps([build], build.seconds)
-    # In this directory, the first step that needs the package or an installed machine leaves it for the others.
-    with TemporaryDirectory(prefix="shared.", dir=log_of("build").parent.resolve()) as shared:
+    with shared_directory() as shared:
         os.environ["DBFS_VERIFY_SHARED"] = shared
         run_all(names or record.not_run(), record)
     return summary.conclude_steps([record.results[name] for name in names or record.plan], time.monotonic() - start)

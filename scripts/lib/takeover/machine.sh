@@ -106,5 +106,4 @@ restarts() {
   power_on a
   check_stop a
   expect "files that were written before a shutdown" "$(on a cat /mnt/unit/{unit,fstab}/last | xargs)" "last last"
-  lose a
 }

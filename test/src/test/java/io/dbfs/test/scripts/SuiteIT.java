@@ -244,7 +244,9 @@ final class SuiteIT {
     void verifyOverlapsStepsUnlessBothUseThePortsOfTheHost() throws IOException {
         assumeTrue(checkout.run("unshare --net --pid --fork true").status() == 0, "not root: cannot create namespaces");
         addSteps();
-        checkout.addScript("scripts/system-tests/s3", "until [ -e ../ran ]; do sleep 0.05; done; echo s3 >>../ran");
+        checkout.addScript(
+                "scripts/system-tests/s3",
+                "timeout 60 sh -c 'until [ -e ../ran ]; do sleep 0.05; done' && echo s3 >>../ran");
 
         assertEnd(0, checkout.run("$suite verify s3 sdks nfs"), "\n3 passed, 0 failed");
         assertEquals("nfs\ns3\nsdks\n", checkout.run("cat ../ran").text());
@@ -256,7 +258,7 @@ final class SuiteIT {
         addSteps();
         checkout.addScript(
                 "scripts/system-tests/upgrade",
-                "until grep -q systemd-test ../ran; do sleep 0.05; done; echo $1 >>../ran");
+                "timeout 60 sh -c 'until grep -q systemd-test ../ran; do sleep 0.05; done' && echo $1 >>../ran");
 
         assertEnd(0, checkout.run("$suite verify nfs upgrade quickstart"), "\n3 passed, 0 failed");
         assertEquals(
@@ -272,6 +274,17 @@ final class SuiteIT {
 
         assertEnd(0, checkout.run("$suite verify s3 sdks"), "\n2 passed, 0 failed");
         assertEnd(0, checkout.run("test ! -e \"$(cat ../shared)\""));
+    }
+
+    @Test
+    void verifyRemovesTheSharedDirectoryOfAKilledRunButNotOfARunningOne() throws IOException {
+        addSteps();
+        checkout.run("mkdir -p target/verify/shared.other/package");
+
+        assertEnd(
+                0,
+                checkout.run("flock --shared target/verify/lock $suite verify nfs && ls target/verify/shared.other"));
+        assertEnd(0, checkout.run("$suite verify nfs && test ! -e target/verify/shared.other"));
     }
 
     @Test
