@@ -87,7 +87,7 @@ share_classes() {
   local archive kind=daemons
   [[ $1 != tool ]] || kind=commands
   archive=$(class_archive "$kind")
-  if [[ ! -f $archive && -w ${archive%/*} ]]; then
+  if [[ ! -f $archive && -w ${archive%/*} ]] && has_archive_space "${archive%/*}"; then
     rm -f "${archive%/*}/$kind"-*.jsa
     if [[ $kind == commands ]]; then
       archive_commands "$archive" "$2"
@@ -98,6 +98,16 @@ share_classes() {
   fi
   # Without a message, the JVM ignores an archive that does not match.
   [[ ! -f $archive ]] || jvm+=(-XX:SharedArchiveFile="$archive" '-Xlog:cds*=off,aot*=off')
+}
+
+# The space for both archives and for the smaller one of commands, which they replace.
+archive_mib=200
+
+# has_archive_space DIRECTORY
+has_archive_space() {
+  local blocks size
+  read -r blocks size < <(stat -f -c '%a %S' "$1")
+  ((blocks * size >> 20 >= archive_mib))
 }
 
 # class_archive KIND: the file for this JVM.

@@ -46,6 +46,11 @@ final class ClassArchiveTest {
                 [[ $* == */proc/self/mounts ]] || exec /bin/grep "$@"
                 test -e "$JAVA_HOME/mounted"
                 """);
+        Files.writeString(bin.resolve("stat"), """
+                #!/bin/bash
+                [[ -n $FREE_MIB && $1 == -f ]] || exec /usr/bin/stat "$@"
+                echo "$FREE_MIB 1048576"
+                """);
         Files.writeString(bin.resolve("timeout"), """
                 #!/bin/bash
                 [[ $ON_DUMP != *sleep* || $* != *-Xshare:dump* ]] || set -- "${@/#120/0.1}"
@@ -123,6 +128,20 @@ final class ClassArchiveTest {
         assertTrue(result.contains("/commands-.jsa: not written; ") && result.endsWith("status 1\ndaemons\n"), result);
     }
 
+    @Test
+    void aFullFilesystemIsReportedAndCommandsDoNotTryAgain() throws IOException {
+        assertEquals(
+                "dbfs: %1$s: the class archives need 200 MiB of free space; free it and run %1$s/scripts/lib/archive-classes\nstatus 1\n"
+                        .formatted(directory.toRealPath()),
+                build("FREE_MIB=199"));
+
+        Shell.run(directory, """
+                export FREE_MIB=199 JAVA_HOME=$PWD PATH=$PWD/bin:$PATH root=$PWD build=$PWD
+                bash -ec '. scripts/lib/packages.sh; . scripts/lib/jvm.sh; share_classes tool dbfs.jar'
+                test ! -e calls
+                """);
+    }
+
     /** Returns the errors, the exit status and the contents of the archives. */
     private String build(String variables) {
         return Shell.run(directory, """
@@ -130,7 +149,7 @@ final class ClassArchiveTest {
                 %s JAVA_HOME=$PWD PATH=$PWD/bin:$PATH scripts/lib/archive-classes 2>errors || status=$?
                 sed '/building the class archives/d' errors
                 echo "status $status"
-                cat *.jsa
+                for archive in *.jsa; do test ! -e "$archive" || cat "$archive"; done
                 """.formatted(variables));
     }
 }
