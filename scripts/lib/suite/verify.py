@@ -33,6 +33,9 @@ class Step:
     # The steps that also run when this one is named.
     includes: tuple[str, ...] = ()
 
+    def help(self) -> str:
+        return self.description + "".join(f"; also runs the step {name}" for name in self.includes)
+
 
 def scripts(*commands: str) -> list[str]:
     return [f"{SYSTEM_TESTS}/{command}" for command in commands]
@@ -41,20 +44,20 @@ def scripts(*commands: str) -> list[str]:
 # The longest step comes first, then those that use the ports of the host and therefore run in turn. The others follow
 # from long to short, so that no CPU is left idle at the end.
 STEPS = {
-    "systemd": Step("the commands of the README and the manual, on Debian machines with systemd; includes clusters",
+    "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
                     scripts("systemd-test from_init from_release boots restarts encrypted_restore many_disks"),
                     includes=("clusters",)),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
     "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
                scripts("s3"), uses_host_ports=True),
-    "backups": Step("content backups with two restic versions and remote targets; includes site; needs micromamba",
+    "backups": Step("content backups with two restic versions and remote targets; needs micromamba",
                     scripts("backups"), uses_host_ports=True, includes=("site",)),
     "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
                  scripts("sdks"), uses_host_ports=True),
     "maven": Step("a Maven build on a mount",
                   scripts("programs --no-compare --only maven"), uses_host_ports=True),
-    "programs": Step("git, SQLite, PostgreSQL, rsync and others on a mount; includes maven",
+    "programs": Step("git, SQLite, PostgreSQL, rsync and others on a mount",
                      scripts("programs --no-compare --offline"), includes=("maven",)),
     "clusters": Step("three Debian machines that lose power in turn, run file servers, and get a second cluster",
                      scripts("systemd-test three_hosts file_servers second_cluster")),
@@ -66,7 +69,7 @@ STEPS = {
     "container": Step("three hosts in containers with memory limits and read-only filesystems",
                       scripts("container-test")),
     "migration": Step("a parallel copy of a GlusterFS volume that is in use", scripts("migration")),
-    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions; includes clusters",
+    "samba": Step("a mount shared with Samba: locks, ACLs, streams, quotas and Previous Versions",
                   scripts("samba"), includes=("clusters",)),
     "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
     "nfs": Step("a mount exported over NFS: locks, and a server that is killed during a copy", scripts("nfs")),
@@ -74,7 +77,7 @@ STEPS = {
                     scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
     "quickstart": Step("the quick start of the README, in a new clone of the current commit",
                        [f"nice -n 19 {SYSTEM_TESTS}/systemd-test from_readme"], uses_host_ports=True),
-    "kubernetes": Step("a three-host Kubernetes cluster; skipped without Kubernetes and micromamba",
+    "kubernetes": Step("a three-host Kubernetes cluster; needs Kubernetes or micromamba",
                        scripts("kubernetes-test")),
     "helm": Step("helm install, upgrade and uninstall in such a cluster", scripts("kubernetes-test helm")),
 }
@@ -92,10 +95,10 @@ usage: scripts/verify [--restart | --failed | STEP...]
 
 Tests the installation of DBFS and its use by third-party programs. Without an argument, it runs the following steps,
 up to three at a time, and continues an interrupted run on the same tree. The output of each step goes to
-target/verify/STEP.log, and scripts/test --status shows the results. Most steps need root. It installs missing Debian
-packages first, but not micromamba.
+target/verify/STEP.log, and scripts/test --status shows the results. Most steps need root. Missing Debian packages are
+installed first, but micromamba is not.
 
-""" + "".join(f"  {name:<11}{step.description}\n" for name, step in STEPS.items()) + f"""
+""" + "".join(f"  {name:<11}{step.help()}\n" for name, step in STEPS.items()) + f"""
   --restart  do not continue an interrupted run
   --failed   run only the steps that have failed on this tree
 
