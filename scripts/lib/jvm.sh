@@ -87,11 +87,11 @@ share_classes() {
   local archive kind=daemons
   [[ $1 != tool ]] || kind=commands
   archive=$(class_archive "$kind")
-  if [[ ! -f $archive && -w ${archive%/*} ]] && has_archive_space "${archive%/*}"; then
+  if [[ ! -f $archive && -w ${archive%/*} ]]; then
     rm -f "${archive%/*}/$kind"-*.jsa
     if [[ $kind == commands ]]; then
-      archive_commands "$archive" "$2"
-    else
+      ! has_free_mib "${archive%/*}" "$small_archive_mib" || archive_commands "$archive" "$2"
+    elif has_free_mib "${archive%/*}" "$archive_mib"; then
       # The daemon does not wait for it. In a session of its own, for it must not end with the daemon's terminal.
       (setsid nice -n 19 "$root/scripts/lib/archive-daemons" "$archive" "$2" </dev/null >/dev/null 2>&1 &)
     fi
@@ -102,12 +102,13 @@ share_classes() {
 
 # The space for both archives and for the smaller one of commands, which they replace.
 archive_mib=200
+small_archive_mib=40
 
-# has_archive_space DIRECTORY
-has_archive_space() {
+# has_free_mib DIRECTORY MIB
+has_free_mib() {
   local blocks size
   read -r blocks size < <(stat -f -c '%a %S' "$1")
-  ((blocks * size >> 20 >= archive_mib))
+  ((blocks * size >> 20 >= $2))
 }
 
 # class_archive KIND: the file for this JVM.

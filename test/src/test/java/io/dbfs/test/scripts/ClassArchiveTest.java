@@ -1,6 +1,7 @@
 package io.dbfs.test.scripts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -93,9 +94,18 @@ final class ClassArchiveTest {
     }
 
     @Test
+    void theNextRunRepeatsAFailedArchiveOfCommandsUntilItSucceeds() {
+        build("ON_DUMP='exit 1'");
+
+        assertEquals("status 0\nlinked\ndaemons\n", build(""));
+        assertEquals("status 0\nlinked\ndaemons\n", build("ON_START='exit 1'"));
+    }
+
+    @Test
     void aJvmThatHangsIsKilled() {
         assertEquals("""
-                dbfs: the class archive of commands was not written: the JVM was killed; its time limit is 120 seconds
+                dbfs: the class archive of commands was not written: \
+                the JVM was killed, either for lack of memory or at its time limit of 120 seconds
                 status 1
                 small
                 daemons
@@ -114,7 +124,8 @@ final class ClassArchiveTest {
     @Test
     void aSystemThatHangsIsKilled() {
         assertEquals("""
-                dbfs: the system for the class archives has failed: the JVM was killed; its time limit is 360 seconds
+                dbfs: the system for the class archives has failed: \
+                the JVM was killed, either for lack of memory or at its time limit of 360 seconds
                 status 1
                 small
                 """, build("ON_STOP='touch $JAVA_HOME/stopping; exec sleep 20'"));
@@ -135,11 +146,25 @@ final class ClassArchiveTest {
                         .formatted(directory.toRealPath()),
                 build("FREE_MIB=199"));
 
-        Shell.run(directory, """
-                export FREE_MIB=199 JAVA_HOME=$PWD PATH=$PWD/bin:$PATH root=$PWD build=$PWD
+        assertEquals("", startCommand(39));
+        assertFalse(Files.exists(directory.resolve("calls")));
+    }
+
+    @Test
+    void aCommandOnAnAlmostFullFilesystemReplacesTheArchiveOfAnotherJava() {
+        Shell.run(directory, "echo old >commands-1.jsa");
+        assertEquals("", startCommand(39));
+
+        assertEquals("small\n", startCommand(199));
+    }
+
+    /** Chooses the archive as the launcher does for a command, and returns the contents of the archives. */
+    private String startCommand(int freeMib) {
+        return Shell.run(directory, """
+                export FREE_MIB=%d JAVA_HOME=$PWD PATH=$PWD/bin:$PATH root=$PWD build=$PWD
                 bash -ec '. scripts/lib/packages.sh; . scripts/lib/jvm.sh; share_classes tool dbfs.jar'
-                test ! -e calls
-                """);
+                for archive in *.jsa; do test ! -e "$archive" || cat "$archive"; done
+                """.formatted(freeMib));
     }
 
     /** Returns the errors, the exit status and the contents of the archives. */
