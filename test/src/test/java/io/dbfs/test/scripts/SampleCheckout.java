@@ -1,6 +1,7 @@
 package io.dbfs.test.scripts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
@@ -16,6 +17,10 @@ import javax.tools.ToolProvider;
  * are added, and its {@code mvn} does nothing unless the file {@code build-error} exists.
  */
 final class SampleCheckout {
+    /** Kills a command as soon as a test or a step has created the file {@code blocked}. */
+    static final String INTERRUPT =
+            "touch ../block; %s & until [ -e ../blocked ]; do sleep 0.05; done; kill -KILL $!; rm ../block";
+
     private static final Path LIBRARY = Path.of("").toAbsolutePath().resolveSibling("scripts/lib");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
@@ -99,6 +104,13 @@ final class SampleCheckout {
         String end() {
             List<String> lines = text.lines().toList();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size())) + "\n";
+        }
+    }
+
+    static void assertEnd(int status, Output output, String... parts) {
+        assertEquals(status, output.status(), output::text);
+        for (String part : parts) {
+            assertTrue(output.end().contains(part), () -> "no \"" + part + "\" at the end of:\n" + output.text());
         }
     }
 }
