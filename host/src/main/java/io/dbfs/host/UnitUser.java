@@ -1,6 +1,7 @@
 package io.dbfs.host;
 
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.FileTrees;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
-import java.util.stream.Stream;
 
 /** The user that systemd runs the servers as. */
 public final class UnitUser {
@@ -32,8 +32,8 @@ public final class UnitUser {
     /** Recursive: a server that root started by hand has left files owned by root. */
     public static void give(Path data) throws IOException {
         UserPrincipalLookupService users = FileSystems.getDefault().getUserPrincipalLookupService();
-        try (Stream<Path> tree = Files.walk(data)) {
-            for (Path path : (Iterable<Path>) tree::iterator) {
+        try {
+            FileTrees.forEach(data, path -> {
                 PosixFileAttributeView view =
                         Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
                 PosixFileAttributes now = view.readAttributes();
@@ -41,7 +41,7 @@ public final class UnitUser {
                     view.setOwner(users.lookupPrincipalByName(SERVICE_USER));
                     view.setGroup(users.lookupPrincipalByGroupName(SERVICE_USER));
                 }
-            }
+            });
         } catch (UserPrincipalNotFoundException e) {
             throw CommandFailure.failed("the user " + SERVICE_USER + " does not exist; installing DBFS creates it");
         }
