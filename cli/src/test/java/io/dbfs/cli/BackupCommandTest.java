@@ -14,6 +14,7 @@ import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.testing.Await;
+import io.dbfs.testing.LiveFiles;
 import io.dbfs.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -288,10 +288,8 @@ final class BackupCommandTest {
         }
     }
 
-    private Set<Path> chunks() throws IOException {
-        try (Stream<Path> tree = Files.walk(nodeData().resolve("chunks"))) {
-            return tree.filter(path -> Files.isRegularFile(path)).collect(Collectors.toCollection(HashSet::new));
-        }
+    private Set<Path> chunks() {
+        return new HashSet<>(LiveFiles.find(nodeData().resolve("chunks"), Integer.MAX_VALUE, _ -> true));
     }
 
     private Path nodeData() {

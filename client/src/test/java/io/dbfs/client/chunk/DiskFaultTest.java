@@ -13,6 +13,7 @@ import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
 import io.dbfs.cluster.chunk.store.FileChunkStore;
 import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
+import io.dbfs.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,11 +180,7 @@ class DiskFaultTest {
         return result;
     }
 
-    private Path chunkFile(String node) throws IOException {
-        try (Stream<Path> files = Files.walk(root.resolve(node))) {
-            return files.filter(file -> file.toString().endsWith(".chunk"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+    private Path chunkFile(String node) {
+        return LiveFiles.withSuffix(root.resolve(node), ".chunk").getFirst();
     }
 }

@@ -18,11 +18,11 @@ import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.UnixListener;
 import io.dbfs.proto.DescriptorSocket;
 import io.dbfs.rpc.bulk.BlockChecksums;
+import io.dbfs.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -33,7 +33,6 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,12 +194,8 @@ final class ShortCircuitTest {
         }
     }
 
-    private Path file(int number) throws IOException {
-        try (Stream<Path> all = Files.walk(root.resolve("n" + number))) {
-            return all.filter(path -> path.toString().endsWith(".chunk"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+    private Path file(int number) {
+        return LiveFiles.withSuffix(root.resolve("n" + number), ".chunk").getFirst();
     }
 
     private void assertRead(int from, int length, int... numbers) throws Exception {

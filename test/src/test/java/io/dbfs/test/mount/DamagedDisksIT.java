@@ -8,6 +8,7 @@ import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,10 +111,8 @@ final class DamagedDisksIT {
     }
 
     /** Every sealed chunk of either node. */
-    private List<Path> chunkFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(scratch)) {
-            return files.filter(file -> file.toString().endsWith(".chunk")).toList();
-        }
+    private List<Path> chunkFiles() {
+        return LiveFiles.withSuffix(scratch, ".chunk");
     }
 
     private static void flip(Path file, long position) {

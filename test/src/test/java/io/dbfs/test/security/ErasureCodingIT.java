@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ErasureCodingIT {
     private static final HostNetwork NETWORK = new HostNetwork();
     private static final String INTACT = "survives the loss of any 2 disks or any one host";
-    private static final String SHARDS = " -name '8*.chunk'";
+    private static final String SHARDS = " -ignore_readdir_race -name '8*.chunk'";
     private static final long FILE_BYTES = 16 << 20;
 
     @TempDir
@@ -78,8 +78,8 @@ final class ErasureCodingIT {
             Await.until("all chunks are deleted", DiskHost.WITHIN, () -> storedBytes() == 0);
             first.dbfs("put @original /cold/file");
             return hosts.stream()
-                            .flatMap(host ->
-                                    host.run("find one two -name '*.chunk'").lines())
+                            .flatMap(host -> host.run("find one two -ignore_readdir_race -name '*.chunk'")
+                                    .lines())
                             .count()
                     == 2 * 2;
         });

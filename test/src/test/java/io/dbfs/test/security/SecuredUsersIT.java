@@ -22,6 +22,7 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.LiveFiles;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
@@ -241,12 +242,7 @@ final class SecuredUsersIT {
     }
 
     private static List<Path> nodeLogs() {
-        try (Stream<Path> files = Files.walk(directory, 3)) {
-            return files.filter(file -> file.endsWith("audit.log") && !file.startsWith(security.path()))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return LiveFiles.find(directory, 3, file -> file.endsWith("audit.log") && !file.startsWith(security.path()));
     }
 
     private static String drainNobody(Role role, String node) throws IOException {

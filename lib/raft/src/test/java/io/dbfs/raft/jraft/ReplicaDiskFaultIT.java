@@ -9,6 +9,7 @@ import io.dbfs.common.DataDirectoryException;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.ReplicaHealth.State;
 import io.dbfs.machine.memory.BytesMachine;
+import io.dbfs.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -187,13 +188,10 @@ final class ReplicaDiskFaultIT {
         replicas.awaitSameDigest();
         replicas.group(victim).verifyState();
         assertEquals(State.RUNNING, replicas.group(victim).health().state());
-        List<Path> tables;
-        try (Stream<Path> files = Files.walk(replicas.directory(victim).resolve("state"))) {
-            // One that is just being written may be empty still.
-            tables = files.filter(path -> path.toString().endsWith(".sst"))
-                    .filter(path -> path.toFile().length() > 0)
-                    .toList();
-        }
+        // One that is just being written may be empty still.
+        List<Path> tables = LiveFiles.withSuffix(replicas.directory(victim).resolve("state"), ".sst").stream()
+                .filter(path -> path.toFile().length() > 0)
+                .toList();
         assertTrue(!tables.isEmpty());
         for (Path table : tables) {
             // Its first block, which has data.
