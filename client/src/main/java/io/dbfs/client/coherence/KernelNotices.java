@@ -255,7 +255,7 @@ public final class KernelNotices {
         return known != null ? known : inodes.get(inode, key -> new KernelInode(timer.nowNanos()));
     }
 
-    /** Sends a notice when the gate is open, or after {@code delayMax}. */
+    /** Sends a notice when the gate is open, or after it has waited at the gate for {@code delayMax}. */
     private CompletableFuture<Void> submit(
             Executor executor, InodeId inode, Duration delayMax, Consumer<KernelCache> notice) {
         KernelCache cache = kernel;
@@ -267,12 +267,16 @@ public final class KernelNotices {
     private CompletableFuture<Void> attempt(Executor executor, InodeId inode, long deadlineNanos, Runnable notice) {
         CompletableFuture<Void> open = new CompletableFuture<>();
         completeWhenOpen(open, inode, deadlineNanos);
-        // Another pause may begin while the notice is queued.
-        return open.thenCompose(opened -> send(
-                executor,
-                () -> gate.trySend(inode, timer.nowNanos() - deadlineNanos >= 0, notice)
-                        ? DONE
-                        : attempt(executor, inode, deadlineNanos, notice)));
+        return open.thenCompose(opened -> {
+            // The notice can wait long behind one that needs a locked page, and another pause may begin meanwhile.
+            // That wait must not make it overdue.
+            long remainingNanos = deadlineNanos - timer.nowNanos();
+            return send(
+                    executor,
+                    () -> gate.trySend(inode, remainingNanos <= 0, notice)
+                            ? DONE
+                            : attempt(executor, inode, timer.nowNanos() + remainingNanos, notice));
+        });
     }
 
     private void completeWhenOpen(CompletableFuture<Void> open, InodeId inode, long deadlineNanos) {

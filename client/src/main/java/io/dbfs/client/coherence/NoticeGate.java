@@ -58,7 +58,8 @@ public final class NoticeGate {
     }
 
     /**
-     * Called before a read is refused. Pauses notices until the kernel has repeated it and it was {@link #answered}.
+     * Called before a read is refused, and when the kernel repeats a part of it. Pauses notices until a short reply was {@link
+     * #answered}, or no further read is expected.
      *
      * @param shrinks whether the kernel has to learn a smaller size from that read
      * @return see {@link #pause}

@@ -25,7 +25,7 @@ final class ProtectedReplies {
          * The reply repeats that size to the same thread. It was requested under protection, so the kernel accepts it.
          */
         REPEATED_GROWTH(0),
-        /** A read was refused. The kernel repeats it immediately, or never if it was read-ahead. */
+        /** A read was refused, or repeats a part of one. The kernel asks for the next page immediately, or never if it was read-ahead. */
         REREAD(500),
         /** The reply is a short read from which the kernel must learn a smaller size. */
         SHRINKAGE(0);

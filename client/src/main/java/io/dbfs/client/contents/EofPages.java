@@ -30,11 +30,35 @@ public final class EofPages {
     private final InodeId inode;
     private final LongSupplier nanoTime;
 
+    /**
+     * A read into the kernel's pages, as it arrived.
+     *
+     * @param remoteChanges number of remote changes at that time
+     * @param repeats whether it repeats a refused read
+     */
+    public record Arrival(ShortReads.Read read, int remoteChanges, boolean repeats) {}
+
     EofPages(Object lock, FileContents contents, InodeId inode, LongSupplier nanoTime) {
         this.lock = lock;
         this.contents = contents;
         this.inode = inode;
         this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Called when the kernel requests pages. If it repeats a refused read, notices about the file stay paused while it is served,
+     * because it may be short and cannot be refused again.
+     */
+    public Arrival arrives(ShortReads.Read read, NoticeGate gate) {
+        gate.reading(inode, read.to());
+        synchronized (lock) {
+            int changes = contents.remoteChanges();
+            boolean repeats = shortReads.arrives(read, changes, gate.pause(inode), nanoTime.getAsLong());
+            if (repeats) {
+                long _ = gate.hold(inode, /* shrinks= */ false);
+            }
+            return new Arrival(read, changes, repeats);
+        }
     }
 
     /**
@@ -58,23 +82,21 @@ public final class EofPages {
      * received this reply, or the next one.
      *
      * @param contested the file was changed remotely a moment ago
-     * @param remoteChanges number of remote changes when the read arrived
      */
-    public boolean admitsShortRead(
-            ShortReads.Read read, long end, boolean contested, int remoteChanges, NoticeGate gate) {
+    public boolean admitsShortRead(Arrival arrival, long end, boolean contested, NoticeGate gate) {
+        ShortReads.Read read = arrival.read();
         synchronized (lock) {
             int now = contents.remoteChanges();
-            if (ShortReads.isOrdinary(read, end, contested || now != remoteChanges)) {
+            if (!arrival.repeats() && ShortReads.isOrdinary(read, end, contested || now != arrival.remoteChanges())) {
                 return true;
             }
-            long nowNanos = nanoTime.getAsLong();
             boolean shrinks = largestShown > end || ShortReads.isBeyond(read, end);
-            boolean admitted = shortReads.admits(read, end, now, gate.pause(inode), nowNanos);
+            boolean admitted = shortReads.admits(read, end, now, arrival.repeats());
             if (admitted) {
                 gate.answering(inode, shrinks);
                 largestShown = Math.min(largestShown, end);
             } else {
-                shortReads.refuse(read, now, gate.hold(inode, shrinks), nowNanos);
+                shortReads.refuse(read, now, gate.hold(inode, shrinks), nanoTime.getAsLong());
             }
             return admitted;
         }

@@ -75,15 +75,13 @@ public final class ShortReads {
     }
 
     /**
-     * Whether any other read may end at {@code end}.
+     * Called when a read arrives. Returns whether it repeats a refused read. This is decided on arrival, because the servers can
+     * take any time to answer it.
      *
      * @param changes number of remote changes
      * @param pause the current period without notices about the file; 0 if there is none
      */
-    boolean admits(Read read, long end, int changes, long pause, long nowNanos) {
-        if (shownChanges == changes && shownEnd <= end) {
-            return true;
-        }
+    boolean arrives(Read read, int changes, long pause, long nowNanos) {
         for (int i = 0; i < refused.size(); i++) {
             Refused before = refused.get(i);
             if (before.holds(read.from) && (before.pause == pause || before.isReread(read, changes, nowNanos))) {
@@ -91,10 +89,26 @@ public final class ShortReads {
                 if (read.to < before.read.to) {
                     refused.add(i, before.after(read.to));
                 }
-                shownEnd = end;
-                shownChanges = changes;
                 return true;
             }
+        }
+        return false;
+    }
+
+    /**
+     * Whether a read that is not {@linkplain #isOrdinary ordinary} may end at {@code end}.
+     *
+     * @param changes number of remote changes
+     * @param repeats the result of {@link #arrives}
+     */
+    boolean admits(Read read, long end, int changes, boolean repeats) {
+        if (shownChanges == changes && shownEnd <= end) {
+            return true;
+        }
+        if (repeats) {
+            shownEnd = end;
+            shownChanges = changes;
+            return true;
         }
         // If the kernel has no smaller size to learn, a refusal would only replace its read-ahead with reads of
         // single pages, which cannot be refused.

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.Span;
+import io.dbfs.client.contents.EofPages;
 import io.dbfs.client.contents.ShortReads;
 import io.dbfs.client.contents.ZeroFilledTail;
 import io.dbfs.common.Errno;
@@ -67,6 +68,11 @@ public final class EofPageGuard {
         return kernel.cacheableNanos(inode, isContested(inode) ? 0 : validNanos);
     }
 
+    /** Called when the kernel requests the pages of [offset, wanted). */
+    public EofPages.Arrival arrives(OpenFile file, long offset, long wanted) {
+        return file.eofPages().arrives(new ShortReads.Read(offset, wanted), kernel.gate());
+    }
+
     /**
      * Called after the kernel requested data up to {@code wanted} and the read ended at {@code end}.
      *
@@ -78,22 +84,20 @@ public final class EofPageGuard {
     }
 
     /**
-     * Called before a read of [offset, wanted) into the kernel's pages returns only the data before {@code end}, the end of the
-     * file; see {@link ShortReads}.
+     * Called before a read into the kernel's pages returns only the data before {@code end}, the end of the file; see
+     * {@link ShortReads}.
      *
-     * @param remoteChanges number of remote changes when the read arrived
      * @throws FsException EAGAIN, which makes the kernel repeat the read and does not reach the program
      */
-    public void answerShort(OpenFile file, long offset, long end, long wanted, int remoteChanges) {
+    public void answerShort(OpenFile file, EofPages.Arrival arrival, long end) {
         if (!kernel.isAttached()) {
             return;
         }
-        ShortReads.Read read = new ShortReads.Read(offset, wanted);
         InodeId inode = file.inode();
         boolean contested = isContested(inode);
         // One reply at a time, because the kernel uses the size from the first one.
         kernel.gate().awaitAnswered(inode);
-        boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel.gate());
+        boolean admitted = file.eofPages().admitsShortRead(arrival, end, contested, kernel.gate());
         if (!admitted) {
             // This is necessary even if the file has not shrunk, because it can shrink before the kernel repeats the
             // read, and the repeated read cannot be refused.

@@ -3,6 +3,7 @@ package io.dbfs.client.operations;
 import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
+import io.dbfs.client.contents.EofPages;
 import io.dbfs.client.contents.WriteMode;
 import io.dbfs.client.inode.AttributeService;
 import io.dbfs.client.inode.EofPageGuard;
@@ -73,8 +74,7 @@ public final class FileTransfers {
         OpenFile file = handle.file();
         int start = target.position();
         long wanted = offset + target.remaining();
-        notices.gate().reading(file.inode(), wanted);
-        int changesBefore = file.remoteChanges();
+        EofPages.Arrival arrival = eofPages.arrives(file, offset, wanted);
         int changes;
         long end = offset;
         int restarts = 0;
@@ -92,7 +92,7 @@ public final class FileTransfers {
             end += count;
         } while (end < wanted && !eofPages.endsAt(file, end, wanted, changes));
         if (end < wanted) {
-            eofPages.answerShort(file, offset, end, wanted, changesBefore);
+            eofPages.answerShort(file, arrival, end);
         }
         return (int) (end - offset);
     }

@@ -10,7 +10,9 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.ReplyReceipt;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -138,6 +140,25 @@ final class KernelNoticesTest {
         assertTrue(first.isDone() && second.isDone());
         assertEquals(PAGES, sentWithin(ProtectedReplies.PROTECTION_MAX));
         assertEquals(0, gate.pause(FILE));
+    }
+
+    @Test
+    void aNoticeThatHasWaitedBehindOthersStillRespectsAPause() {
+        Queue<Runnable> queued = new ArrayDeque<>();
+        KernelNotices blocked = new KernelNotices(timer, queued::add, Runnable::run);
+        blocked.attach(kernel);
+        blocked.pages(FILE);
+        timer.advance(ProtectedReplies.PROTECTION_MAX);
+        AtomicBoolean processed = request(1);
+        assertNotEquals(0, blocked.gate().hold(FILE, true));
+
+        queued.remove().run();
+        assertEquals(List.of(), sentWithin(STARVED));
+
+        processed.set(true);
+        timer.advance(Duration.ofSeconds(1));
+        queued.remove().run();
+        assertEquals(PAGES, sentWithin(Duration.ZERO));
     }
 
     @Test

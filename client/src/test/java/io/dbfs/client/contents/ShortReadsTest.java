@@ -113,7 +113,8 @@ final class ShortReadsTest {
 
     private boolean admits(Read read, long end, int changes, boolean contested, boolean undisturbed) {
         pause += undisturbed ? 0 : 1;
-        if (ShortReads.isOrdinary(read, end, contested) || reads.admits(read, end, changes, pause, nanos)) {
+        boolean repeats = reads.arrives(read, changes, pause, nanos);
+        if ((!repeats && ShortReads.isOrdinary(read, end, contested)) || reads.admits(read, end, changes, repeats)) {
             return true;
         }
         reads.refuse(read, changes, pause, nanos);
