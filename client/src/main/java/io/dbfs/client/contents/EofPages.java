@@ -46,8 +46,8 @@ public final class EofPages {
     }
 
     /**
-     * Called when the kernel requests pages. If it repeats a refused read, notices about the file stay paused while it is served,
-     * because it may be short and cannot be refused again.
+     * Called when the kernel requests pages. If it repeats a refused read, the pause of the notices about the file is renewed,
+     * because the read may be short and cannot be refused again.
      */
     public Arrival arrives(ShortReads.Read read, NoticeGate gate) {
         gate.reading(inode, read.to());

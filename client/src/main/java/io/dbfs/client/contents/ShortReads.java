@@ -54,9 +54,9 @@ public final class ShortReads {
             return again.to - again.from <= PAGE_BYTES && (nowChanges == changes || nowNanos - nanos < REREAD_NANOS);
         }
 
-        /** The rest after a part was repeated. The program that waited has its page, so the rest counts as read-ahead. */
-        Refused after(long offset) {
-            return new Refused(new Read(offset, read.to), changes, pause, nanos - REREAD_NANOS);
+        /** A part that remains after another was repeated. The program that waited has its page, so this counts as read-ahead. */
+        Refused rest(long from, long to) {
+            return new Refused(new Read(from, to), changes, pause, nanos - REREAD_NANOS);
         }
     }
 
@@ -87,8 +87,12 @@ public final class ShortReads {
             if (before.holds(read.from) && (before.pause == pause || before.isReread(read, changes, nowNanos))) {
                 refused.remove(i);
                 if (read.to < before.read.to) {
-                    refused.add(i, before.after(read.to));
+                    refused.add(i, before.rest(read.to, before.read.to));
                 }
+                if (before.read.from < read.from) {
+                    refused.add(i, before.rest(before.read.from, read.from));
+                }
+                forgetExcess();
                 return true;
             }
         }
@@ -117,11 +121,16 @@ public final class ShortReads {
 
     /** Records a refused read. */
     void refuse(Read read, int changes, long pause, long nowNanos) {
-        refused.removeIf(before -> before.changes != changes && nowNanos - before.nanos >= REREAD_NANOS);
-        if (refused.size() == REFUSED_MAX) {
-            refused.remove(0);
-        }
+        refused.removeIf(before ->
+                before.pause != pause && before.changes != changes && nowNanos - before.nanos >= REREAD_NANOS);
         refused.add(new Refused(read, changes, pause, nowNanos));
+        forgetExcess();
+    }
+
+    private void forgetExcess() {
+        if (refused.size() > REFUSED_MAX) {
+            refused.removeFirst();
+        }
     }
 
     /** Records a size that is being reported to the kernel. */

@@ -104,6 +104,23 @@ final class ShortReadsTest {
     }
 
     @Test
+    void aRefusalOfFurtherReadAheadLeavesTheRestOfTheFirstToBeRepeated() {
+        assertFalse(admits(WHOLE, 0, 1, true, false));
+        assertTrue(reads.arrives(new Read(0, PAGE), 1, pause, nanos));
+        assertFalse(admits(new Read(WHOLE.to(), 2 * WHOLE.to()), 0, 2, true, true));
+
+        assertTrue(admits(new Read(PAGE, 2 * PAGE), PAGE, 2, true, true));
+    }
+
+    @Test
+    void pagesMayBeRepeatedInAnyOrder() {
+        assertFalse(admits(WHOLE, 0, 1, true, false));
+        assertTrue(reads.arrives(new Read(3 * PAGE, 4 * PAGE), 1, pause, nanos));
+
+        assertTrue(admits(new Read(PAGE, 2 * PAGE), PAGE, 2, true, true));
+    }
+
+    @Test
     void refusalsAreBounded() {
         for (int i = 0; i <= ShortReads.REFUSED_MAX; i++) {
             assertFalse(admits(new Read((long) i * PAGE, (i + 1L) * PAGE), 0, 1, false, true));
