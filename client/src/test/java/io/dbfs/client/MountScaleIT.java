@@ -7,6 +7,7 @@ import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.testing.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +25,8 @@ final class MountScaleIT {
     void start() throws IOException {
         system = new TestSystem();
         system.useBudget(budget);
-        mount = system.patientMount();
+        // A commit of so many extents takes long on a busy host.
+        mount = system.patientMount(Duration.ofMinutes(5));
     }
 
     @AfterEach

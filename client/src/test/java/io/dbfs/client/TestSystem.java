@@ -278,7 +278,7 @@ public final class TestSystem implements AutoCloseable {
         return patientMount(operationTimeout, interceptors);
     }
 
-    private TestMount patientMount(Duration operationTimeout, ClientInterceptor... interceptors) {
+    TestMount patientMount(Duration operationTimeout, ClientInterceptor... interceptors) {
         TestMount mount = mount(Duration.ofHours(1), Duration.ofHours(1), operationTimeout, interceptors);
         mount.awaitStreams();
         return mount;

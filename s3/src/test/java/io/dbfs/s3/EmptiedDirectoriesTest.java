@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -157,11 +158,11 @@ final class EmptiedDirectoriesTest extends BucketFixture {
         }
     }
 
-    @Test
+    @RepeatedTest(10)
     void concurrentDeletionsOfItsLastKeysRemoveADirectory() {
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
-            for (int round = 0; round < 300; round++) {
+            for (int round = 0; round < 30; round++) {
                 String directory = round + "/";
                 List<String> keys = IntStream.range(0, 6)
                         .mapToObj(number -> directory + number)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -21,10 +22,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -116,28 +121,34 @@ final class VaultIT {
     }
 
     /** Every step ends with fsync. A copy of the image lacks whatever the kernel has not written yet, as after a power loss. */
-    @Test
-    void aKillOrAPowerLossAtAnyStepLeavesADirectoryThatUnlocks() throws Exception {
+    @TestFactory
+    Stream<DynamicTest> aKillOrAPowerLossAtAnyStepLeavesADirectoryThatUnlocks() throws Exception {
         run("umount disk; cp image original");
         String program = Path.of(System.getProperty("java.home"), "bin/java")
                 + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
                 + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -cp '"
                 + System.getProperty("java.class.path") + "' " + VaultIT.class.getName() + " "
                 + directory.resolve("disk");
-        int step = 0;
-        for (boolean killed = true; killed; ) {
-            run("cp original image; mount -o loop,commit=3600 image disk");
-            killed = shell("strace -f -o /dev/null -e trace=fsync -e inject=fsync:signal=KILL:when=" + ++step + " "
-                            + program)
-                    != 0;
-            run("cp image unpowered");
-            requireWhole("kill at step " + step);
-            run("umount disk; mount -o loop unpowered disk");
-            requireWhole("power loss at step " + step);
-            run("umount disk");
-            assertTrue(step < 100, Files.readString(directory.resolve("output")));
-        }
-        assertTrue(step > 20, "steps: " + step);
+        AtomicBoolean hasNextStep = new AtomicBoolean(true);
+        // JUnit runs each test before it asks for the next.
+        return Stream.iterate(1, _ -> hasNextStep.getAndSet(false), step -> step + 1)
+                .map(step -> dynamicTest("step " + step, () -> hasNextStep.set(killAt(step, program))));
+    }
+
+    /** Checks the directory after a kill at this step. Returns false if the program has fewer steps. */
+    private boolean killAt(int step, String program) throws Exception {
+        run("cp original image; mount -o loop,commit=3600 image disk");
+        boolean killed =
+                shell("strace -f -o /dev/null -e trace=fsync -e inject=fsync:signal=KILL:when=" + step + " " + program)
+                        != 0;
+        run("cp image unpowered");
+        requireWhole("kill at step " + step);
+        run("umount disk; mount -o loop unpowered disk");
+        requireWhole("power loss at step " + step);
+        run("umount disk");
+        assertTrue(step < 100, Files.readString(directory.resolve("output")));
+        assertTrue(killed || step > 20, "steps: " + step);
+        return killed;
     }
 
     private String refusal() throws IOException {
