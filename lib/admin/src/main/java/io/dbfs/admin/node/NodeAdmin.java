@@ -185,14 +185,24 @@ public record NodeAdmin(SystemAccess access) {
         return NodePromotion.of(access, name);
     }
 
-    /** The chunks of a dead node cannot be drained. */
-    private static void requireEmpty(ListedNode node) {
-        if (node.getHoldsChunks() && node.getRecord().getState() != NodeState.GONE && node.getHealth() != Health.DEAD) {
-            String name = node.getRecord().getName();
-            throw CommandFailure.failed(
-                    "node " + name + " still stores " + Quantities.describeBytes(node.getChunkBytes())
-                            + " (expected: dbfs node drain " + name + " --wait first)");
+    /**
+     * A dead node is exempt, because its chunks cannot be drained. An unreachable node is not, because the cluster only
+     * checks a dead node for last replicas.
+     */
+    static void requireEmpty(ListedNode node) {
+        if (!node.getHoldsChunks()
+                || node.getRecord().getState() == NodeState.GONE
+                || node.getHealth() == Health.DEAD) {
+            return;
         }
+        String name = node.getRecord().getName();
+        String cause = "node " + name + " still stores " + Quantities.describeBytes(node.getChunkBytes());
+        if (node.getHealth() != Health.SUSPECT) {
+            throw CommandFailure.failed(cause + " (expected: dbfs node drain " + name + " --wait first)");
+        }
+        String ending = node.getMaintenanceMillis() == 0 ? "" : "run dbfs node maintenance " + name + " --end, and ";
+        throw CommandFailure.failed(cause + ", and is unreachable but not yet declared dead (" + ending
+                + "retry when dbfs node list shows it as DEAD; if it can run again, start and drain it instead)");
     }
 
     /**
