@@ -18,7 +18,7 @@ final class CacheEvictionTest {
     void evictionTimesOutIfTheKernelDoesNotDropItsPages() throws IOException {
         try (TestSystem system = new TestSystem()) {
             system.patientMount().put("file", new byte[10]);
-            TestMount mount = system.hastyMount(Duration.ofSeconds(3));
+            TestMount mount = system.patientMount(Duration.ofSeconds(3));
             assertEquals(10, mount.get("file").length);
             RecordingKernel kernel = new RecordingKernel();
             mount.fileSystem.attach(kernel);

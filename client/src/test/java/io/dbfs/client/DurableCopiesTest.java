@@ -31,7 +31,7 @@ final class DurableCopiesTest {
     @BeforeEach
     void start() throws IOException {
         system = new TestSystem();
-        mount = system.hastyMount(OPERATION_TIMEOUT, silent);
+        mount = system.patientMount(OPERATION_TIMEOUT, silent);
     }
 
     @AfterEach

@@ -274,10 +274,6 @@ public final class TestSystem implements AutoCloseable {
     }
 
     /** Like {@link #patientMount}, with another operation timeout. */
-    TestMount hastyMount(Duration operationTimeout, ClientInterceptor... interceptors) {
-        return patientMount(operationTimeout, interceptors);
-    }
-
     TestMount patientMount(Duration operationTimeout, ClientInterceptor... interceptors) {
         TestMount mount = mount(Duration.ofHours(1), Duration.ofHours(1), operationTimeout, interceptors);
         mount.awaitStreams();

@@ -100,7 +100,7 @@ public final class ShortReads {
     }
 
     /**
-     * Whether a read that is not {@linkplain #isOrdinary ordinary} may end at {@code end}.
+     * Whether a read that repeats a refused one, or is not {@linkplain #isOrdinary ordinary}, may end at {@code end}.
      *
      * @param changes number of remote changes
      * @param repeats the result of {@link #arrives}

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +55,19 @@ final class VaultIT {
     Path directory;
 
     private int shell(String script) throws Exception {
-        return new ProcessBuilder("sh", "-ec", script)
+        Process shell = new ProcessBuilder("sh", "-ec", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("output").toFile()))
-                .start()
-                .waitFor();
+                .start();
+        // The timeout of the class does not apply to dynamic tests.
+        if (!shell.waitFor(Duration.ofMinutes(10))) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+            throw new AssertionError("the script hangs: " + script);
+        }
+        return shell.exitValue();
     }
 
     private void run(String script) throws Exception {
