@@ -64,6 +64,11 @@ final class WhatIfCommand extends BaseCommand {
                         ? "  available: the cluster keeps its quorum"
                         : "  unavailable: no file can be read until the cluster has a quorum again");
         LossText.lostFiles(report).forEach(out::println);
+        if (!report.unreachableNodes().isEmpty()) {
+            out.println(
+                    "  warning: this assumes that the nodes that are unreachable now return first; otherwise, add --lose "
+                            + String.join(",", report.unreachableNodes()));
+        }
         if (report.chunksAlreadyLost() > 0) {
             out.println("  chunks that are already unreadable: " + report.chunksAlreadyLost()
                     + " (see: dbfs status --lost)");

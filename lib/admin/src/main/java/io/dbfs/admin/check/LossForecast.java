@@ -177,7 +177,12 @@ record LossForecast(SystemAccess system, Progress progress) {
                 freeBytes,
                 mirror.map(ClusterStatus::getName).orElse(null),
                 mirror.map(other -> other.getPair().getLag().getFiles()).orElse(0L),
-                supernodeKeepsQuorum);
+                supernodeKeepsQuorum,
+                alive.stream()
+                        .filter(node -> node.listed().getHealth() == Health.SUSPECT)
+                        .map(ClusterNode::name)
+                        .sorted()
+                        .toList());
     }
 
     /** Returns the cluster's partner if it has copies of all files, and would keep these and its quorum. */

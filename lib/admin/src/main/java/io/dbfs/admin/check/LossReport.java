@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
  * @param mirrorLagFiles the files whose latest changes that mirror lacks
  * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
+ * @param unreachableNodes other nodes that are unreachable now but not declared dead; the report assumes that they return
  */
 public record LossReport(
         String cluster,
@@ -35,7 +36,8 @@ public record LossReport(
         long freeBytes,
         @Nullable String mirror,
         long mirrorLagFiles,
-        boolean supernodeKeepsQuorum) {
+        boolean supernodeKeepsQuorum,
+        List<String> unreachableNodes) {
     static final int FILES_MAX = 1000;
 
     /** Whether a file would be lost, or the cluster would be unavailable. */

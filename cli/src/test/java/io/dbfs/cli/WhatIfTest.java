@@ -1,6 +1,7 @@
 package io.dbfs.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import io.dbfs.cluster.node.MemoryCluster;
@@ -11,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class DrainForecastTest {
+final class WhatIfTest {
     @Test
     void whatifCountsNoFreeSpaceOnADrainingNode() throws IOException {
         try (SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
@@ -25,6 +26,33 @@ final class DrainForecastTest {
             assertEquals(0, drain.status(), drain.err().toString());
             assertEquals(ofNode, freeBytes(supernode));
         }
+    }
+
+    @Test
+    void whatifWarnsThatItCountsOnAnUnreachableNode() throws IOException {
+        try (SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
+                MemoryCluster nodes = MemoryCluster.start("local", 3, List.of(names.address()))) {
+            String supernode = names.address();
+            long ofNode = nodes.store(1).usage().usableFreeBytes();
+            Await.until("both other nodes offer their space", () -> freeBytes(supernode) == 2 * ofNode);
+            // A node in maintenance is not declared dead.
+            CommandRun window =
+                    CommandRun.of("node", "maintenance", "node-3", "--for", "1h", "--supernodes", supernode);
+            assertEquals(0, window.status(), window.err().toString());
+
+            nodes.kill(3);
+
+            Await.until(
+                    "the warning names the node",
+                    () -> whatif("node-2", supernode).contains("add --lose node-3"));
+            String ofBoth = whatif("node-2,node-3", supernode);
+            assertTrue(ofBoth.contains("without node-2, node-3") && !ofBoth.contains("warning"), ofBoth);
+        }
+    }
+
+    private static String whatif(String lost, String supernode) {
+        return CommandRun.of("whatif", "--lose", lost, "--supernodes", supernode)
+                .out();
     }
 
     private static long freeBytes(String supernode) {
