@@ -313,7 +313,8 @@ final class NodeCommand extends BaseCommand {
                 "Removes a drained or dead node from its cluster.",
                 "Drain a running node first. A dead node does not need to be drained, because its chunks are"
                         + " re-replicated from the remaining replicas. The command returns immediately.",
-                "Fails if the node holds the last replica of a chunk or the other nodes would not have a quorum."
+                "Fails if the node is neither drained nor declared dead, if it holds the last replica of a chunk, or if"
+                        + " the other nodes would not have a quorum. A node in maintenance is not declared dead."
             },
             footer = "dbfs node remove host2")
     void remove(
@@ -323,8 +324,8 @@ final class NodeCommand extends BaseCommand {
             @Option(
                             names = {"-f", "--force"},
                             description =
-                                    "Remove the node even if it holds the last replica of some chunks, and list the files that"
-                                            + " are lost.")
+                                    "Remove the node even if it is not drained or dead, or holds the last replica of some chunks."
+                                            + " Lists the files that are lost unless a dead node returns.")
                     boolean force) {
         NodeAdmin nodes = system.admin().nodes();
         ClusterNode node = nodes.named(name);
@@ -355,9 +356,12 @@ final class NodeCommand extends BaseCommand {
             return (isReachable ? "; next, run on its host" : "; if its host returns, run there")
                     + ": dbfs node detach " + node.name();
         }
-        return !others.isEmpty()
-                ? "; its process must keep running, because it serves other disks"
-                : ": stop it when it no longer appears in dbfs node list";
+        if (!others.isEmpty()) {
+            return "; its process must keep running, because it serves other disks";
+        }
+        return isReachable
+                ? ": stop it when it no longer appears in dbfs node list"
+                : "; the removal is complete when it no longer appears in dbfs node list";
     }
 
     @Command(

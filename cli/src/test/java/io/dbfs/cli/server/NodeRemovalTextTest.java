@@ -32,6 +32,12 @@ final class NodeRemovalTextTest {
     }
 
     @Test
+    void onlyARunningNodeMustBeStopped() {
+        assertAdvice("stop it when it no longer appears in dbfs node list", node("a", Health.HEALTHY));
+        assertAdvice("the removal is complete when it no longer appears in dbfs node list", node("a", Health.DEAD));
+    }
+
+    @Test
     void aRunningProcessKeepsItsOtherDisks() {
         assertAdvice(
                 "run on its host: dbfs node detach a-disk2", node("a-disk2", Health.DEAD), node("a", Health.HEALTHY));

@@ -123,8 +123,8 @@ final class NodeCommands {
         if (request.getNodeId() != 0 && request.getNodeId() != existingId) {
             throw new FsException(
                     Errno.ESTALE,
-                    "node " + request.getName() + " claims to be n" + request.getNodeId() + " (expected: n" + existingId
-                            + ")");
+                    "node " + request.getName() + " has the ID " + request.getNodeId() + ", but the cluster lists "
+                            + (existing == null ? "no node of that name" : "it with the ID " + existingId));
         }
         if (existing == null
                 || request.getNodeId() != 0

@@ -196,13 +196,17 @@ public record NodeAdmin(SystemAccess access) {
             return;
         }
         String name = node.getRecord().getName();
-        String cause = "node " + name + " still stores " + Quantities.describeBytes(node.getChunkBytes());
+        // A new leader does not know the size until the node has reported to it.
+        String size = node.getChunkBytes() == 0 ? "chunks" : Quantities.describeBytes(node.getChunkBytes());
+        String cause = "node " + name + " still stores " + size;
+        String drain = "dbfs node drain " + name + " --wait";
         if (node.getHealth() != Health.SUSPECT) {
-            throw CommandFailure.failed(cause + " (expected: dbfs node drain " + name + " --wait first)");
+            throw CommandFailure.failed(cause + "; first run: " + drain);
         }
-        String ending = node.getMaintenanceMillis() == 0 ? "" : "run dbfs node maintenance " + name + " --end, and ";
-        throw CommandFailure.failed(cause + ", and is unreachable but not yet declared dead (" + ending
-                + "retry when dbfs node list shows it as DEAD; if it can run again, start and drain it instead)");
+        String ending = node.getMaintenanceMillis() == 0 ? "" : "run dbfs node maintenance " + name + " --end and ";
+        String timeout = node.getRecord().getStopped() ? "restart_timeout" : "dead_after";
+        throw CommandFailure.failed(cause + ", and is unreachable but not yet declared dead; " + ending
+                + "retry when dbfs node list shows it as DEAD (after `" + timeout + "`), or first run: " + drain);
     }
 
     /**

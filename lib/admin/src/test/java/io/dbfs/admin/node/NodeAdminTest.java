@@ -26,12 +26,20 @@ final class NodeAdminTest {
 
     @Test
     void aRunningNodeMustBeDrainedBeforeItsRemoval() {
-        assertRefused(withChunks(Health.HEALTHY), "dbfs node drain c --wait");
+        assertRefused(withChunks(Health.HEALTHY).setChunkBytes(5), "stores 5 B; first run: dbfs node drain c --wait");
+    }
+
+    @Test
+    void aSizeThatTheLeaderDoesNotKnowIsNotShownAsZero() {
+        assertRefused(withChunks(Health.HEALTHY), "still stores chunks;");
     }
 
     @Test
     void anUnreachableNodeMustBeDeclaredDeadBeforeItsRemoval() {
-        assertRefused(withChunks(Health.SUSPECT), "(retry when dbfs node list shows it as DEAD");
+        assertRefused(withChunks(Health.SUSPECT), "; retry when dbfs node list shows it as DEAD (after `dead_after`)");
+        ListedNode.Builder stopped = withChunks(Health.SUSPECT);
+        stopped.getRecordBuilder().setStopped(true);
+        assertRefused(stopped, "(after `restart_timeout`)");
     }
 
     @Test
