@@ -28,7 +28,8 @@ public final class ContentsCodec {
                 outcome.getTouchedList().stream().map(InodeCodec::contents).toList(),
                 outcome.getAcceptsInitialize(),
                 outcome.getAcceptsPacks(),
-                outcome.getAppliedEarlier());
+                outcome.getAppliedEarlier(),
+                outcome.getResized());
     }
 
     /** Converts the operation without its id; {@code fence}: null when the file is not locked. */

@@ -5,6 +5,7 @@ import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsCommand.Durability;
+import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.model.StoredChunk;
@@ -102,6 +103,11 @@ final class BatchCommit {
     /** Whether there is nothing to commit. */
     boolean isEmpty() {
         return pieces.isEmpty() && times.setAtimeNanos.isEmpty() && times.setMtimeNanos.isEmpty();
+    }
+
+    /** Whether this commit is known to have created the version in its outcome. */
+    boolean createdVersion(ContentsOutcome outcome) {
+        return !pieces.isEmpty() && !outcome.appliedEarlier();
     }
 
     /** The committed attributes at the time this was created. */

@@ -3,7 +3,6 @@ package io.dbfs.client.contents;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.model.ChunkPlacement;
-import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.Extent;
@@ -131,7 +130,7 @@ public final class BatchCommitter {
                 if (e.isUnanswered()) {
                     throw e;
                 }
-                durability.refused();
+                durability.notApplied();
                 fail(next, e);
             }
         }
@@ -265,7 +264,11 @@ public final class BatchCommitter {
         unanswered = null;
         ThreadOperation.current().progressed();
         BatchCommit commit = sent.commit();
-        durability.committed(commit.before(), outcome.attributes());
+        if (commit.createdVersion(outcome)) {
+            durability.committed(commit.before(), outcome.attributes());
+        } else {
+            durability.notApplied();
+        }
         end(sent.batch(), file.commits().committed(sent.batch(), commit, outcome, sent.stamp()), commit.stored());
     }
 
@@ -358,11 +361,9 @@ public final class BatchCommitter {
         inOrder(() -> {
             long now = time.epochNanos();
             long stamp = stamp();
-            ContentsAttributes before = file.committed();
-            ContentsAttributes after = execute(intent, change.toCommand(now)).attributes();
-            durability.committed(before, after);
+            ContentsOutcome outcome = execute(intent, change.toCommand(now));
             if (change.sizeBytes().isEmpty()) {
-                file.commits().changed(List.of(), after, stamp);
+                file.commits().attributesChanged(outcome, stamp);
                 return;
             }
             long size = change.sizeBytes().getAsLong();
@@ -370,7 +371,7 @@ public final class BatchCommitter {
                 durability.emptied();
                 file.errors().markSeen();
             }
-            file.commits().truncated(size, now, after, stamp);
+            file.commits().truncated(size, now, outcome, stamp);
         });
     }
 
@@ -389,10 +390,12 @@ public final class BatchCommitter {
                     OptionalLong.empty(),
                     OptionalLong.empty());
             long stamp = stamp();
-            ContentsAttributes before = file.committed();
-            ContentsAttributes after = execute(intent, commit).attributes();
-            durability.committed(before, after);
-            file.commits().changed(holes, after, stamp);
+            ContentsOutcome outcome = execute(intent, commit);
+            if (holes.isEmpty()) {
+                file.commits().attributesChanged(outcome, stamp);
+            } else {
+                file.commits().changed(holes, outcome.attributes(), stamp);
+            }
         });
     }
 

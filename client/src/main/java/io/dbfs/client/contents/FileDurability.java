@@ -105,7 +105,7 @@ final class FileDurability {
         return new ContentsCommand.Durability(pending.isEmpty(), durable);
     }
 
-    /** Records a commit that changed {@code before} to {@code after}. All its chunks were {@link #stored} or synced. */
+    /** Records a commit that created the version {@code after}. All its chunks were {@link #stored} or synced. */
     void committed(ContentsAttributes before, ContentsAttributes after) {
         confirmed.clear();
         boolean alone = after.version() == before.version() + 1;
@@ -114,8 +114,8 @@ final class FileDurability {
         }
     }
 
-    /** Records that a commit was refused. */
-    void refused() {
+    /** Records that a commit was refused, or added no chunks to the file. */
+    void notApplied() {
         confirmed.clear();
     }
 

@@ -121,21 +121,22 @@ final class LocalCommits {
         synchronized (lock) {
             ContentsAttributes after = outcome.attributes();
             contents.overlay().removeIf(batch::holds);
+            boolean createdVersion = commit.createdVersion(outcome);
             if (batch.kind() == WriteBatch.Kind.APPENDED
                     && (outcome.appendedAt() != batch.start() || outcome.appliedEarlier())) {
                 moveAppended(outcome.appendedAt() - batch.start());
                 contents.forgetExtents();
-            } else {
+            } else if (createdVersion) {
                 contents.committed(after.version(), commit.pieces());
                 kernelPages.changed(inode, after.version());
             }
             contents.batches().remove(batch);
             batch.end(pool);
             cache.update(after, stamp);
-            if (outcome.appliedEarlier()) {
-                contents.observe(after);
-            } else {
+            if (createdVersion) {
                 contents.changed(after);
+            } else {
+                contents.observe(after);
             }
             return List.copyOf(batch.logs());
         }
@@ -232,15 +233,32 @@ final class LocalCommits {
     }
 
     /** Applies this mount's own truncation, also to uncommitted data. */
-    void truncated(long size, long nowNanos, ContentsAttributes after, long stamp) {
+    void truncated(long size, long nowNanos, ContentsOutcome outcome, long stamp) {
         synchronized (lock) {
             contents.batches().forEach(batch -> batch.truncated(size, nowNanos));
-            contents.resized(after.version(), size);
-            changed(after, stamp);
+            contents.overlay().cut(size, Long.MAX_VALUE);
+            attributesChanged(outcome, stamp);
         }
     }
 
-    /** Applies this mount's own change, which created these extents. */
+    /**
+     * Applies this mount's own command without extents. Unless it resized the file, the returned version is that of an earlier
+     * change, which the cached extents and the kernel's pages may lack.
+     */
+    void attributesChanged(ContentsOutcome outcome, long stamp) {
+        synchronized (lock) {
+            ContentsAttributes after = outcome.attributes();
+            if (outcome.resized()) {
+                contents.resized(after.version(), after.sizeBytes());
+                changed(after, stamp);
+            } else {
+                cache.update(after, stamp);
+                contents.possiblyResized(after);
+            }
+        }
+    }
+
+    /** Applies this mount's own change, which created a version with these extents. */
     void changed(List<Extent> pieces, ContentsAttributes after, long stamp) {
         synchronized (lock) {
             contents.committed(after.version(), pieces);

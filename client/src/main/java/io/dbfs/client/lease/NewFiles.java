@@ -209,7 +209,8 @@ final class NewFiles {
                     List.of(),
                     /* acceptsInitialize= */ true,
                     /* acceptsPacks= */ false,
-                    /* appliedEarlier= */ false);
+                    /* appliedEarlier= */ false,
+                    /* resized= */ false);
         });
     }
 

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsInitialize whether the cluster knows {@link ContentsCommand.Initialize}, and wants more of them
  * @param acceptsPacks after the commit of a chunk: whether that command may include a pack
  * @param appliedEarlier for an append: the other cluster of a mirror pair had applied it, so it did not create this version
+ * @param resized for a command without extents: it changed the size, and so created this version. Always false before feature
+ *     level 3
  */
 public record ContentsOutcome(
         @Nullable ContentsAttributes target,
@@ -23,7 +25,8 @@ public record ContentsOutcome(
         List<ContentsAttributes> touched,
         boolean acceptsInitialize,
         boolean acceptsPacks,
-        boolean appliedEarlier) {
+        boolean appliedEarlier,
+        boolean resized) {
     public ContentsOutcome {
         touched = List.copyOf(touched);
     }

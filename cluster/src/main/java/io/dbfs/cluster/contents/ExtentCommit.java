@@ -28,7 +28,8 @@ final class ExtentCommit {
         requireWrite(attributes, operation);
         Durability.reached(attributes, operation.getDurableVersion());
         long size = Math.max(attributes.getSize(), operation.getMinSize());
-        if (operation.getExtentsCount() > 0 || size > attributes.getSize()) {
+        boolean onlyExtends = operation.getExtentsCount() == 0 && size > attributes.getSize();
+        if (operation.getExtentsCount() > 0 || onlyExtends) {
             Files.changed(state, attributes);
             attributes.setMtimeNanos(operation.getTimeNanos());
         }
@@ -48,7 +49,7 @@ final class ExtentCommit {
             attributes.setAtimeNanos(operation.getSetAtimeNanos());
         }
         Files.touch(state, attributes, operation.getTimeNanos());
-        return Files.save(state, file).build();
+        return Files.saveResized(state, file, onlyExtends);
     }
 
     /** Commits the first contents of new files. A file that has a record got them from an earlier attempt, and may have changed since. */

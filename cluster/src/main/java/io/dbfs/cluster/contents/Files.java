@@ -9,6 +9,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.StorageClasses;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.ContentsOutcome;
@@ -94,5 +95,13 @@ public final class Files {
                         .setSize(attributes.getSize())
                         .setVersion(attributes.getVersion()));
         return ContentsOutcome.newBuilder().setAttributes(attributes);
+    }
+
+    /** As {@link #save}, for an operation that creates a version only if it has {@code resized} the file. */
+    static ContentsOutcome saveResized(ContentsState state, FileRecord.Builder file, boolean resized) {
+        // Outcomes are replicated state, which must equal that of older servers until finalization.
+        return save(state, file)
+                .setResized(resized && state.changes().at().level() >= FeatureLevel.RELEASE_0_4)
+                .build();
     }
 }

@@ -18,6 +18,7 @@ final class SetContents {
         FileRecord.Builder file =
                 Files.openOrCreate(state, inode, operation.getInitialAtimeNanos(), operation.getInitialMtimeNanos());
         FileAttributes.Builder attributes = file.getAttributesBuilder();
+        long sizeBefore = attributes.getSize();
         setFlags(attributes, operation);
         if (operation.hasSize()) {
             Files.requireSize(operation.getSize());
@@ -26,7 +27,7 @@ final class SetContents {
         }
         setTimes(attributes, operation);
         Files.touch(state, attributes, operation.getTimeNanos());
-        return Files.save(state, file).build();
+        return Files.saveResized(state, file, attributes.getSize() != sizeBefore);
     }
 
     /** Sets the flags, or checks that they permit the other changes. Setting times to now is permitted wherever a write is. */
