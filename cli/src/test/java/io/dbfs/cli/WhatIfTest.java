@@ -10,52 +10,58 @@ import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class WhatIfTest {
-    @Test
-    void whatifCountsNoFreeSpaceOnADrainingNode() throws IOException {
-        try (SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
-                MemoryCluster nodes = MemoryCluster.start("local", 3, List.of(names.address()))) {
-            String supernode = names.address();
-            long ofNode = nodes.store(1).usage().usableFreeBytes();
-            Await.until("both other nodes offer their space", () -> freeBytes(supernode) == 2 * ofNode);
+    private SupernodeServer names;
+    private MemoryCluster nodes;
+    private String supernode;
+    private long ofNode;
 
-            CommandRun drain = CommandRun.of("node", "drain", "node-3", "--supernodes", supernode);
+    @BeforeEach
+    void start() throws IOException {
+        names = MemorySupernode.start("127.0.0.1:0");
+        supernode = names.address();
+        nodes = MemoryCluster.start("local", 3, List.of(supernode));
+        ofNode = nodes.store(1).usage().usableFreeBytes();
+        Await.until("both other nodes offer their space", () -> freeBytes() == 2 * ofNode);
+    }
 
-            assertEquals(0, drain.status(), drain.err().toString());
-            assertEquals(ofNode, freeBytes(supernode));
-        }
+    @AfterEach
+    void stop() {
+        nodes.close();
+        names.close();
     }
 
     @Test
-    void whatifWarnsThatItCountsOnAnUnreachableNode() throws IOException {
-        try (SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
-                MemoryCluster nodes = MemoryCluster.start("local", 3, List.of(names.address()))) {
-            String supernode = names.address();
-            long ofNode = nodes.store(1).usage().usableFreeBytes();
-            Await.until("both other nodes offer their space", () -> freeBytes(supernode) == 2 * ofNode);
-            // A node in maintenance is not declared dead.
-            CommandRun window =
-                    CommandRun.of("node", "maintenance", "node-3", "--for", "1h", "--supernodes", supernode);
-            assertEquals(0, window.status(), window.err().toString());
+    void whatifCountsNoFreeSpaceOnADrainingNode() {
+        CommandRun drain = CommandRun.of("node", "drain", "node-3", "--supernodes", supernode);
 
-            nodes.kill(3);
-
-            Await.until(
-                    "the warning names the node",
-                    () -> whatif("node-2", supernode).contains("add --lose node-3"));
-            String ofBoth = whatif("node-2,node-3", supernode);
-            assertTrue(ofBoth.contains("without node-2, node-3") && !ofBoth.contains("warning"), ofBoth);
-        }
+        assertEquals(0, drain.status(), drain.err().toString());
+        assertEquals(ofNode, freeBytes());
     }
 
-    private static String whatif(String lost, String supernode) {
+    @Test
+    void whatifWarnsThatItCountsOnAnUnreachableNode() {
+        // A node in maintenance is not declared dead.
+        CommandRun window = CommandRun.of("node", "maintenance", "node-3", "--for", "1h", "--supernodes", supernode);
+        assertEquals(0, window.status(), window.err().toString());
+
+        nodes.kill(3);
+
+        Await.until("the warning names the node", () -> whatif("node-2").contains("add --lose node-3"));
+        String ofBoth = whatif("node-2,node-3");
+        assertTrue(ofBoth.contains("without node-2, node-3") && !ofBoth.contains("warning"), ofBoth);
+    }
+
+    private String whatif(String lost) {
         return CommandRun.of("whatif", "--lose", lost, "--supernodes", supernode)
                 .out();
     }
 
-    private static long freeBytes(String supernode) {
+    private long freeBytes() {
         CommandRun run = CommandRun.of("whatif", "--lose", "node-2", "--json", "--supernodes", supernode);
         return JsonParser.parseString(run.out())
                 .getAsJsonArray()

@@ -179,7 +179,7 @@ final class NodeCommand extends BaseCommand {
                     NodeText.place(node),
                     failed.contains(node.getRecord().getName())
                             ? Colours.paint(Verdict.PROBLEM, NodeText.stateWithFailedDisk(node), Terminal.colours())
-                            : Colours.paint(NodeText.verdict(node), NodeText.state(node), Terminal.colours()),
+                            : Colours.paint(NodeText.verdict(node), NodeText.stateWithHealth(node), Terminal.colours()),
                     NodeText.role(node),
                     Quantities.describeBytes(node.getUsableFreeBytes()),
                     Quantities.describeBytes(node.getChunkBytes()),
@@ -263,11 +263,15 @@ final class NodeCommand extends BaseCommand {
         NodeAdmin nodes = system.admin().nodes();
         for (ClusterNode node : disks.of(nodes, name, err())) {
             nodes.undrain(node);
-            out().println("node " + node.name()
-                    + (node.listed().getRecord().getDisk().getMetadataOnly()
-                            ? " is in service again"
-                            : " stores chunks again"));
+            out().println("node " + node.name() + afterUndrain(node.listed()));
         }
+    }
+
+    static String afterUndrain(ListedNode node) {
+        if (NodeText.isUnreachable(node)) {
+            return " is unreachable; it returns to service when it responds again";
+        }
+        return node.getRecord().getDisk().getMetadataOnly() ? " is in service again" : " stores chunks again";
     }
 
     @Command(
@@ -313,7 +317,7 @@ final class NodeCommand extends BaseCommand {
                 "Removes a drained or dead node from its cluster.",
                 "Drain a running node first. A dead node does not need to be drained, because its chunks are"
                         + " re-replicated from the remaining replicas. The command returns immediately.",
-                "Fails if the node is neither drained nor declared dead, if it holds the last replica of a chunk, or if"
+                "Fails if the node holds chunks and is not declared dead, if it holds the last replica of a chunk, or if"
                         + " the other nodes would not have a quorum. A node in maintenance is not declared dead."
             },
             footer = "dbfs node remove host2")

@@ -22,6 +22,8 @@ import picocli.CommandLine.Option;
             "Predicts the effect of losing nodes, hosts, zones or clusters.",
             "Shows which files would be lost, how much data would have to be re-replicated, and whether"
                     + " it would fit on the remaining nodes. Nothing is changed.",
+            "Nodes that are unreachable but not declared dead are assumed to return. A warning names those of the affected"
+                    + " clusters; add them to --lose for the worst case.",
             "Exits with status 4 if a file would be lost, or a cluster or the supernode would become unavailable."
         },
         footer = "dbfs whatif --lose host2,host3")

@@ -34,6 +34,27 @@ final class NodeListTest {
     }
 
     @Test
+    void theRowOfALeavingNodeSaysThatItIsUnreachable() {
+        ListedNode.Builder drained = node("b-disk2", NodeState.LEAVING);
+        drained.getRecordBuilder().setDrained(true);
+        assertShown("drained (suspect, unreachable for 5 s)", drained);
+        assertEquals(
+                "drained", NodeJson.of(CLUSTER, drained.build()).get("state").getAsString());
+        assertShown("drained  ", drained.setHealth(Health.HEALTHY));
+        drained.getRecordBuilder().setStopped(true);
+        assertShown("drained (stopped, expected back)", drained);
+    }
+
+    @Test
+    void undrainDoesNotClaimThatAnUnreachableNodeStoresChunks() {
+        ListedNode.Builder node = node("b-disk2", NodeState.LEAVING);
+        assertTrue(NodeCommand.afterUndrain(node.build()).contains("is unreachable"));
+        assertEquals(
+                " stores chunks again",
+                NodeCommand.afterUndrain(node.setHealth(Health.HEALTHY).build()));
+    }
+
+    @Test
     void theStateInJsonDoesNotDependOnTheDisk() {
         assertEquals(
                 "suspect, unreachable for 5 s",

@@ -41,6 +41,18 @@ public final class NodeText {
         return health(node) + maintenance(node);
     }
 
+    /** As {@link #state}, but also says if a node that is drained or being removed is unreachable. */
+    public static String stateWithHealth(ListedNode node) {
+        return node.getRecord().getState() == NodeState.LEAVING && isUnreachable(node)
+                ? state(node) + " (" + health(node) + ")"
+                : state(node);
+    }
+
+    /** Returns whether the node was stopped or does not respond to the cluster's leader. */
+    public static boolean isUnreachable(ListedNode node) {
+        return node.getRecord().getStopped() || node.getHealth() == Health.SUSPECT || node.getHealth() == Health.DEAD;
+    }
+
     /** Returns the state of a node whose disk is out of service, which the cluster's leader only sees as unreachable. */
     public static String stateWithFailedDisk(ListedNode node) {
         NodeState state = node.getRecord().getState();
