@@ -38,8 +38,6 @@ final class CloseToOpenModelTest {
         APPEND,
         TRUNCATE,
         SET_TIME,
-        TRUNCATE_TO_SAME_SIZE,
-        REOPEN_FOR_WRITING,
         OPEN_FOR_WRITING,
         STAT,
         LIST,
@@ -62,21 +60,20 @@ final class CloseToOpenModelTest {
     private void use(List<TestMount> mounts, String name) {
         history.clear();
         expected = new byte[0];
-        Fd[] handles = {mounts.get(0).create(name), mounts.get(1).open(name, TestMount.READ_WRITE)};
+        List<Fd> handles = List.of(mounts.get(0).create(name), mounts.get(1).open(name, TestMount.READ_WRITE));
         for (int i = 0; i < STEPS; i++) {
             int mount = random.nextInt(mounts.size());
             Step step = Step.values()[random.nextInt(Step.values().length)];
             history.add(mount + " " + step);
-            handles[mount] = run(step, mounts.get(mount), name, handles[mount]);
+            run(step, mounts.get(mount), name, handles.get(mount));
         }
         for (int mount = 0; mount < mounts.size(); mount++) {
-            mounts.get(mount).close(handles[mount]);
+            mounts.get(mount).close(handles.get(mount));
             assertArrayEquals(expected, mounts.get(mount).get(name), history::toString);
         }
     }
 
-    /** Returns the handle that the mount uses from now on. */
-    private Fd run(Step step, TestMount mount, String name, Fd fd) {
+    private void run(Step step, TestMount mount, String name, Fd fd) {
         switch (step) {
             case LOCK -> {
                 mount.fileSystem
@@ -98,19 +95,12 @@ final class CloseToOpenModelTest {
                 expected = Arrays.copyOf(expected, random.nextInt(expected.length + 10));
                 mount.truncate(fd, expected.length);
             }
-            case TRUNCATE_TO_SAME_SIZE -> mount.truncate(fd, expected.length);
-            case REOPEN_FOR_WRITING -> {
-                mount.close(fd);
-                mount.stat(name);
-                return mount.open(name, TestMount.WRITE_ONLY);
-            }
             case OPEN_FOR_WRITING -> mount.close(mount.open(name, TestMount.WRITE_ONLY));
             case SET_TIME -> mount.change(fd, AttributeChange.NONE.withMtime(AttributeChange.TimeChange.NOW));
             case STAT -> mount.stat(fd);
             case LIST -> mount.list();
             case READ -> assertArrayEquals(expected, mount.get(name), history::toString);
         }
-        return fd;
     }
 
     private void write(TestMount mount, Fd fd, int offset) {

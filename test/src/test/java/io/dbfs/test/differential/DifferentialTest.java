@@ -38,6 +38,10 @@ final class DifferentialTest {
     /** Each turn from one mount to the other waits for both. */
     private static final int SEQUENCES_OF_TWO_MOUNTS = 2;
 
+    private static final int SHORT_STEPS = 6;
+    /** The number of short sequences for each long one. */
+    private static final int SHORT_SEQUENCES = 15;
+
     private static final int SHRINKING_TRIES_MAX = 400;
 
     @Test
@@ -77,10 +81,13 @@ final class DifferentialTest {
         try {
             List<Future<?>> running = new ArrayList<>();
             for (int thread = 0; thread < THREADS; thread++) {
-                Random random = new Random(seed * THREADS + thread);
+                StepMaker maker = new StepMaker(new Random(seed * THREADS + thread), trial.sides());
                 running.add(executor.submit(() -> {
                     for (int i = 0; i < sequences && !Thread.currentThread().isInterrupted(); i++) {
-                        sequence(trial, new StepMaker(random, trial.sides()).make(STEPS), seed);
+                        sequence(trial, maker.make(STEPS), seed);
+                    }
+                    for (int i = 0; i < sequences * SHORT_SEQUENCES && !Thread.currentThread().isInterrupted(); i++) {
+                        sequence(trial, maker.makeOnOneFile(SHORT_STEPS), seed);
                     }
                 }));
             }

@@ -26,6 +26,26 @@ final class StepMaker {
     private static final int LARGE_BYTES = 300_000;
     private static final int SMALL_BYTES = 9_000;
 
+    /** Each kind appears in proportion to its frequency. */
+    private static final List<Kind> KINDS_ON_ONE_FILE = List.of(
+            Kind.OPEN,
+            Kind.OPEN,
+            Kind.OPEN,
+            Kind.CLOSE,
+            Kind.PREAD,
+            Kind.PWRITE,
+            Kind.MAP_WRITE,
+            Kind.FTRUNCATE,
+            Kind.TRUNCATE,
+            Kind.FSYNC,
+            Kind.STAT,
+            Kind.UTIMENS,
+            Kind.FUTIMENS);
+
+    private static final int SLOTS_OF_ONE_FILE = 2;
+    /** These are few, so that a truncation often keeps the size. */
+    private static final int[] SIZES = {0, 1_000, 4_096, 100_000};
+
     private final Random random;
     private final int sides;
 
@@ -41,6 +61,31 @@ final class StepMaker {
             steps.add(make(kind()));
         }
         return steps;
+    }
+
+    /**
+     * Makes a sequence that writes a new file, closes it, and uses it with a few more calls. A long sequence over many names
+     * rarely has such a history, and often overwrites a wrong result before it is read.
+     */
+    List<Step> makeOnOneFile(int count) {
+        List<Step> steps = new ArrayList<>(
+                List.of(onOneFile(Kind.OPEN, 0, 0), onOneFile(Kind.PWRITE, 0, 0), onOneFile(Kind.CLOSE, 0, 0)));
+        for (int i = 0; i < count; i++) {
+            Kind kind = KINDS_ON_ONE_FILE.get(random.nextInt(KINDS_ON_ONE_FILE.size()));
+            steps.add(onOneFile(kind, random.nextInt(sides), random.nextInt(SLOTS_OF_ONE_FILE)));
+        }
+        return steps;
+    }
+
+    private Step onOneFile(Kind kind, int side, int slot) {
+        int flags = kind == Kind.OPEN
+                ? O_CREAT | (random.nextBoolean() ? O_WRONLY : O_RDWR) | (random.nextBoolean() ? O_APPEND : 0)
+                : flags(kind);
+        return new Step(kind, side, 0, NAMES[0], NAMES[0], slot, flags, 0644, size(), size());
+    }
+
+    private int size() {
+        return SIZES[random.nextInt(SIZES.length)];
     }
 
     private Step make(Kind kind) {
