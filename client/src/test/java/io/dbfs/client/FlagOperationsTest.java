@@ -2,6 +2,7 @@ package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Caller;
@@ -9,6 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,25 @@ final class FlagOperationsTest {
     }
 
     @Test
+    void refusedDataIsNeverReadUnderTheCommittedVersion() {
+        here.put("file", "committed".getBytes(StandardCharsets.UTF_8));
+        Fd writer = there.open("file", TestMount.READ_WRITE);
+        Fd reader = there.open("file", 0);
+        long committed = there.fileSystem.contentsVersion(reader.handle());
+        there.write(writer, 0, "discarded");
+        assertEquals("discarded", there.text(reader));
+        assertNotEquals(committed, there.fileSystem.contentsVersion(reader.handle()), "while the data is buffered");
+
+        protect(here, writer.inode(), InodeFlags.IMMUTABLE);
+        TestMount.assertErrno(Errno.EPERM, () -> there.fsync(writer));
+        assertNotEquals(committed, there.fileSystem.contentsVersion(reader.handle()), "after it was refused");
+
+        Fd later = there.open("file", 0);
+        assertEquals(committed, there.fileSystem.contentsVersion(later.handle()));
+        assertEquals("committed", there.text(later));
+    }
+
+    @Test
     void whatWasWrittenBeforeStays() {
         Fd file = here.create("file");
         here.write(file, 0, "before");
@@ -61,6 +82,6 @@ final class FlagOperationsTest {
         Fd log = there.open("file", TestMount.READ_WRITE | TestMount.APPEND);
         there.write(log, 0, " and more");
         there.close(log);
-        assertEquals("before and more", new String(here.get("file"), java.nio.charset.StandardCharsets.UTF_8));
+        assertEquals("before and more", new String(here.get("file"), StandardCharsets.UTF_8));
     }
 }

@@ -12,6 +12,7 @@ import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.SetContentsOperation;
 import io.dbfs.proto.TouchOperation;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class ContentsCodec {
                 outcome.getAcceptsInitialize(),
                 outcome.getAcceptsPacks(),
                 outcome.getAppliedEarlier(),
-                outcome.getResized());
+                outcome.hasResized() ? Optional.of(outcome.getResized()) : Optional.empty());
     }
 
     /** Converts the operation without its id; {@code fence}: null when the file is not locked. */

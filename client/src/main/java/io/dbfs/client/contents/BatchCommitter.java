@@ -130,7 +130,7 @@ public final class BatchCommitter {
                 if (e.isUnanswered()) {
                     throw e;
                 }
-                durability.notApplied();
+                durability.clearConfirmations();
                 fail(next, e);
             }
         }
@@ -267,7 +267,7 @@ public final class BatchCommitter {
         if (commit.createdVersion(outcome)) {
             durability.committed(commit.before(), outcome.attributes());
         } else {
-            durability.notApplied();
+            durability.clearConfirmations();
         }
         end(sent.batch(), file.commits().committed(sent.batch(), commit, outcome, sent.stamp()), commit.stored());
     }
@@ -363,7 +363,7 @@ public final class BatchCommitter {
             long stamp = stamp();
             ContentsOutcome outcome = execute(intent, change.toCommand(now));
             if (change.sizeBytes().isEmpty()) {
-                file.commits().attributesChanged(outcome, stamp);
+                file.commits().unchanged(outcome.attributes(), stamp);
                 return;
             }
             long size = change.sizeBytes().getAsLong();
@@ -392,7 +392,7 @@ public final class BatchCommitter {
             long stamp = stamp();
             ContentsOutcome outcome = execute(intent, commit);
             if (holes.isEmpty()) {
-                file.commits().attributesChanged(outcome, stamp);
+                file.commits().sizeSet(outcome, stamp);
             } else {
                 file.commits().changed(holes, outcome.attributes(), stamp);
             }

@@ -95,15 +95,6 @@ final class FileContents {
         observe(received, attributes.version() + 1);
     }
 
-    /** Updates the attributes from the reply to a command by this mount that created a version at most by changing the size. */
-    void possiblyResized(ContentsAttributes received) {
-        if (received.sizeBytes() == attributes.sizeBytes()) {
-            observe(received);
-        } else {
-            changed(received);
-        }
-    }
-
     /** {@code included}: version up to which the reply should include all changes. */
     private void observe(ContentsAttributes received, long included) {
         if (MirrorVersions.areChangesLost(included, received.version())) {

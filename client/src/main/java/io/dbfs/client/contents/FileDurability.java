@@ -114,8 +114,8 @@ final class FileDurability {
         }
     }
 
-    /** Records that a commit was refused, or added no chunks to the file. */
-    void notApplied() {
+    /** Ends a commit that was refused, or added no chunks to the file. */
+    void clearConfirmations() {
         confirmed.clear();
     }
 

@@ -237,24 +237,38 @@ final class LocalCommits {
         synchronized (lock) {
             contents.batches().forEach(batch -> batch.truncated(size, nowNanos));
             contents.overlay().cut(size, Long.MAX_VALUE);
-            attributesChanged(outcome, stamp);
+            sizeSet(outcome, stamp);
         }
     }
 
     /**
-     * Applies this mount's own command without extents. Unless it resized the file, the returned version is that of an earlier
-     * change, which the cached extents and the kernel's pages may lack.
+     * Applies this mount's own truncation or extension, which creates a version only if it changes the size. If the cluster does
+     * not report that, the cached extents and the kernel's pages keep their version, and are discarded when they are next used.
      */
-    void attributesChanged(ContentsOutcome outcome, long stamp) {
+    void sizeSet(ContentsOutcome outcome, long stamp) {
         synchronized (lock) {
             ContentsAttributes after = outcome.attributes();
-            if (outcome.resized()) {
+            if (outcome.resized().isEmpty()) {
+                cache.update(after, stamp);
+                // This may report a loss after a failover without one, but it never hides a loss.
+                contents.changed(after);
+            } else if (outcome.resized().get()) {
                 contents.resized(after.version(), after.sizeBytes());
                 changed(after, stamp);
             } else {
-                cache.update(after, stamp);
-                contents.possiblyResized(after);
+                unchanged(after, stamp);
             }
+        }
+    }
+
+    /**
+     * Applies this mount's own command that left the contents unchanged. The version is that of an earlier change, which the
+     * cached extents and the kernel's pages may lack.
+     */
+    void unchanged(ContentsAttributes after, long stamp) {
+        synchronized (lock) {
+            cache.update(after, stamp);
+            contents.observe(after);
         }
     }
 

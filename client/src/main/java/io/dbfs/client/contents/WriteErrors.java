@@ -34,6 +34,7 @@ public final class WriteErrors {
 
     /** The numbers of errors that the calls on one handle need not report. */
     public static final class Cursor {
+        private long atOpen;
         private long atWrite;
         private long atClose;
         private long atSync;
@@ -113,8 +114,14 @@ public final class WriteErrors {
     public synchronized Cursor cursor() {
         Cursor cursor = new Cursor();
         cursor.moveTo(count);
+        cursor.atOpen = count;
         cursor.atSync = seen ? count : count - 1;
         return cursor;
+    }
+
+    /** Returns whether data was lost since the handle was opened, even if that was reported already. */
+    public synchronized boolean anySinceOpen(Cursor cursor) {
+        return cursor.atOpen < count;
     }
 
     /** Fails the first write after an error. */

@@ -210,7 +210,7 @@ final class NewFiles {
                     /* acceptsInitialize= */ true,
                     /* acceptsPacks= */ false,
                     /* appliedEarlier= */ false,
-                    /* resized= */ false);
+                    /* resized= */ Optional.of(false));
         });
     }
 

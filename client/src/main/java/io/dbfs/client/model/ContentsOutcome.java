@@ -1,6 +1,7 @@
 package io.dbfs.client.model;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsInitialize whether the cluster knows {@link ContentsCommand.Initialize}, and wants more of them
  * @param acceptsPacks after the commit of a chunk: whether that command may include a pack
  * @param appliedEarlier for an append: the other cluster of a mirror pair had applied it, so it did not create this version
- * @param resized for a command without extents: it changed the size, and so created this version. Always false before feature
- *     level 3
+ * @param resized for a command without extents: whether it changed the size, and so created this version. Empty before
+ *     feature level 3
  */
 public record ContentsOutcome(
         @Nullable ContentsAttributes target,
@@ -26,7 +27,7 @@ public record ContentsOutcome(
         boolean acceptsInitialize,
         boolean acceptsPacks,
         boolean appliedEarlier,
-        boolean resized) {
+        Optional<Boolean> resized) {
     public ContentsOutcome {
         touched = List.copyOf(touched);
     }

@@ -38,6 +38,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.Whence;
 import io.dbfs.common.takeover.Intent;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Operations on regular files by handle: open, lock, flush, release. Thread-safe; blocks. */
@@ -54,6 +55,8 @@ public final class FileOperations {
     private final FileQuotas quotas;
     private final UnnamedFiles unnamed = new UnnamedFiles();
     private final Handles<FileHandle> handles;
+    /** The source of {@link #contentsVersion}s that equal no other. */
+    private final AtomicLong uncommittedVersions = new AtomicLong();
 
     public FileOperations(
             NameOperations names,
@@ -236,7 +239,13 @@ public final class FileOperations {
     }
 
     public long contentsVersion(HandleId id) {
-        return loaded(id).file().contents().stamp();
+        FileHandle handle = loaded(id);
+        OpenFile file = handle.file();
+        // Reads include buffered writes, which belong to no version. A batch ends with a new version or an error, so it
+        // is checked first.
+        return file.isDirty() || file.errors().anySinceOpen(handle.errors())
+                ? uncommittedVersions.decrementAndGet()
+                : file.contents().stamp();
     }
 
     /** Makes a file and the earlier changes of names durable. */

@@ -42,20 +42,6 @@ class FileContentsTest {
         assertEquals(0, errors.count());
     }
 
-    @Test
-    void settingTimesAfterAFailoverThatLosesNothingIsNoError() {
-        contents.observe(version(10));
-        contents.possiblyResized(version(MirrorVersions.STEP + 10));
-        assertEquals(0, errors.count());
-    }
-
-    @Test
-    void aTruncationBeforeFinalizationDoesNotHideALostChange() {
-        contents.observe(version(10));
-        contents.possiblyResized(version(MirrorVersions.STEP + 10).withSizeBytes(5));
-        assertEquals(1, errors.count());
-    }
-
     private static ContentsAttributes version(long version) {
         return new ContentsAttributes(INODE, true, 0, version, version, 0, 0, 0, 0, 0, InodeFlags.NONE);
     }

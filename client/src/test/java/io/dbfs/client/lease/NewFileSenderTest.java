@@ -33,8 +33,8 @@ final class NewFileSenderTest {
     private static final InodeId SECOND = new InodeId(8);
     private static final LeaseOptions OPTIONS =
             new LeaseOptions(Duration.ofHours(1), Duration.ofMinutes(1), TimeSource.SYSTEM);
-    private static final ContentsOutcome ACCEPTING =
-            new ContentsOutcome(ContentsAttributes.none(FIRST), 0, 0, false, List.of(), true, false, false, false);
+    private static final ContentsOutcome ACCEPTING = new ContentsOutcome(
+            ContentsAttributes.none(FIRST), 0, 0, false, List.of(), true, false, false, Optional.empty());
 
     private final Queue<Runnable> duringFailedAttempts = new ArrayDeque<>();
     private final List<InodeId> committed = new ArrayList<>();

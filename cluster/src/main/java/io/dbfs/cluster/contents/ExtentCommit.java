@@ -28,8 +28,8 @@ final class ExtentCommit {
         requireWrite(attributes, operation);
         Durability.reached(attributes, operation.getDurableVersion());
         long size = Math.max(attributes.getSize(), operation.getMinSize());
-        boolean onlyExtends = operation.getExtentsCount() == 0 && size > attributes.getSize();
-        if (operation.getExtentsCount() > 0 || onlyExtends) {
+        boolean grows = size > attributes.getSize();
+        if (operation.getExtentsCount() > 0 || grows) {
             Files.changed(state, attributes);
             attributes.setMtimeNanos(operation.getTimeNanos());
         }
@@ -49,7 +49,9 @@ final class ExtentCommit {
             attributes.setAtimeNanos(operation.getSetAtimeNanos());
         }
         Files.touch(state, attributes, operation.getTimeNanos());
-        return Files.saveResized(state, file, onlyExtends);
+        return operation.getExtentsCount() == 0
+                ? Files.saveWithoutExtents(state, file, grows)
+                : Files.save(state, file).build();
     }
 
     /** Commits the first contents of new files. A file that has a record got them from an earlier attempt, and may have changed since. */

@@ -97,11 +97,13 @@ public final class Files {
         return ContentsOutcome.newBuilder().setAttributes(attributes);
     }
 
-    /** As {@link #save}, for an operation that creates a version only if it has {@code resized} the file. */
-    static ContentsOutcome saveResized(ContentsState state, FileRecord.Builder file, boolean resized) {
+    /** As {@link #save}, for an operation without extents, which creates a version only if it has {@code resized} the file. */
+    static ContentsOutcome saveWithoutExtents(ContentsState state, FileRecord.Builder file, boolean resized) {
+        ContentsOutcome.Builder outcome = save(state, file);
         // Outcomes are replicated state, which must equal that of older servers until finalization.
-        return save(state, file)
-                .setResized(resized && state.changes().at().level() >= FeatureLevel.RELEASE_0_4)
-                .build();
+        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            outcome.setResized(resized);
+        }
+        return outcome.build();
     }
 }

@@ -27,7 +27,7 @@ final class SetContents {
         }
         setTimes(attributes, operation);
         Files.touch(state, attributes, operation.getTimeNanos());
-        return Files.saveResized(state, file, attributes.getSize() != sizeBefore);
+        return Files.saveWithoutExtents(state, file, attributes.getSize() != sizeBefore);
     }
 
     /** Sets the flags, or checks that they permit the other changes. Setting times to now is permitted wherever a write is. */

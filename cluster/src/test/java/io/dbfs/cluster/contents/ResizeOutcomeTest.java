@@ -1,6 +1,7 @@
 package io.dbfs.cluster.contents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CommitOperation;
@@ -8,7 +9,6 @@ import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.SetContentsOperation;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The outcome of an operation without extents tells a mount whether the operation created the version. */
@@ -16,25 +16,27 @@ final class ResizeOutcomeTest {
     private static final long INODE = 5;
 
     @Test
-    void onlyAChangeOfTheSizeIsReported() {
-        assertEquals(List.of(true, false, true, false, true), resized(Machine.atLevel(FeatureLevel.RELEASE_0_4)));
+    void theOutcomeSaysWhetherTheSizeHasChanged() {
+        List<ContentsOutcome> outcomes = outcomes(Machine.atLevel(FeatureLevel.RELEASE_0_4));
+        assertTrue(outcomes.stream().allMatch(ContentsOutcome::hasResized));
+        assertEquals(
+                List.of(true, false, true, false, true),
+                outcomes.stream().map(ContentsOutcome::getResized).toList());
     }
 
     @Test
     void outcomesAreUnchangedBeforeFinalization() {
-        assertEquals(
-                List.of(false, false, false, false, false), resized(Machine.atLevel(FeatureLevel.RELEASE_0_4 - 1)));
+        assertTrue(outcomes(Machine.atLevel(FeatureLevel.RELEASE_0_4 - 1)).stream()
+                .noneMatch(ContentsOutcome::hasResized));
     }
 
-    private static List<Boolean> resized(Machine machine) {
-        return Stream.of(
-                        truncate(machine, 10),
-                        truncate(machine, 10),
-                        extend(machine, 20),
-                        extend(machine, 15),
-                        truncate(machine, 0))
-                .map(ContentsOutcome::getResized)
-                .toList();
+    private static List<ContentsOutcome> outcomes(Machine machine) {
+        return List.of(
+                truncate(machine, 10),
+                truncate(machine, 10),
+                extend(machine, 20),
+                extend(machine, 15),
+                truncate(machine, 0));
     }
 
     private static ContentsOutcome truncate(Machine machine, long size) {

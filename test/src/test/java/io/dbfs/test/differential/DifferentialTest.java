@@ -86,7 +86,10 @@ final class DifferentialTest {
                     for (int i = 0; i < sequences && !Thread.currentThread().isInterrupted(); i++) {
                         sequence(trial, maker.make(STEPS), seed);
                     }
-                    for (int i = 0; i < sequences * SHORT_SEQUENCES && !Thread.currentThread().isInterrupted(); i++) {
+                    for (int i = 0;
+                            i < sequences * SHORT_SEQUENCES
+                                    && !Thread.currentThread().isInterrupted();
+                            i++) {
                         sequence(trial, maker.makeOnOneFile(SHORT_STEPS), seed);
                     }
                 }));

@@ -122,7 +122,7 @@ public interface FileSystem extends AutoCloseable {
      * The version of an open file's contents, as {@link #open} or a later request has found it. It changes with the
      * contents, and data that is read between two calls that return the same version belongs to that version. It is a
      * {@linkplain io.dbfs.common.ContentsStamps stamp}, so it survives a failover, and can only be compared for
-     * equality.
+     * equality. If the handle may have read uncommitted data, each call returns a value that equals no other.
      */
     default long contentsVersion(HandleId handle) {
         throw new FsException(Errno.ENOSYS);
