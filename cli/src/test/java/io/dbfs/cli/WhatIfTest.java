@@ -1,8 +1,10 @@
 package io.dbfs.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.supernode.MemorySupernode;
@@ -18,15 +20,15 @@ final class WhatIfTest {
     private SupernodeServer names;
     private MemoryCluster nodes;
     private String supernode;
-    private long ofNode;
+    private long freeBytesPerNode;
 
     @BeforeEach
     void start() throws IOException {
         names = MemorySupernode.start("127.0.0.1:0");
         supernode = names.address();
         nodes = MemoryCluster.start("local", 3, List.of(supernode));
-        ofNode = nodes.store(1).usage().usableFreeBytes();
-        Await.until("both other nodes offer their space", () -> freeBytes() == 2 * ofNode);
+        freeBytesPerNode = nodes.store(1).usage().usableFreeBytes();
+        Await.until("both other nodes offer their space", () -> freeBytes() == 2 * freeBytesPerNode);
     }
 
     @AfterEach
@@ -36,11 +38,14 @@ final class WhatIfTest {
     }
 
     @Test
-    void whatifCountsNoFreeSpaceOnADrainingNode() {
+    void whatifDoesNotCountOnADrainingNode() {
+        assertTrue(reportWithoutNode2().get("enough_nodes").getAsBoolean());
+
         CommandRun drain = CommandRun.of("node", "drain", "node-3", "--supernodes", supernode);
 
         assertEquals(0, drain.status(), drain.err().toString());
-        assertEquals(ofNode, freeBytes());
+        assertEquals(freeBytesPerNode, freeBytes());
+        assertFalse(reportWithoutNode2().get("enough_nodes").getAsBoolean());
     }
 
     @Test
@@ -62,12 +67,11 @@ final class WhatIfTest {
     }
 
     private long freeBytes() {
+        return reportWithoutNode2().get("free_bytes").getAsLong();
+    }
+
+    private JsonObject reportWithoutNode2() {
         CommandRun run = CommandRun.of("whatif", "--lose", "node-2", "--json", "--supernodes", supernode);
-        return JsonParser.parseString(run.out())
-                .getAsJsonArray()
-                .get(0)
-                .getAsJsonObject()
-                .get("free_bytes")
-                .getAsLong();
+        return JsonParser.parseString(run.out()).getAsJsonArray().get(0).getAsJsonObject();
     }
 }

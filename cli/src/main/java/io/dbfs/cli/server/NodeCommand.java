@@ -24,6 +24,7 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
+import io.dbfs.proto.NodeState;
 import io.dbfs.server.Servers;
 import io.dbfs.setup.DiskArgument;
 import io.dbfs.setup.HostDisks;
@@ -268,6 +269,9 @@ final class NodeCommand extends BaseCommand {
     }
 
     static String afterUndrain(ListedNode node) {
+        if (node.getRecord().getState() != NodeState.LEAVING) {
+            return " was not being drained or removed";
+        }
         if (NodeText.isUnreachable(node)) {
             return " is unreachable; it returns to service when it responds again";
         }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "Predicts the effect of losing nodes, hosts, zones or clusters.",
             "Shows which files would be lost, how much data would have to be re-replicated, and whether"
                     + " it would fit on the remaining nodes. Nothing is changed.",
-            "Nodes that are unreachable but not declared dead are assumed to return. A warning names those of the affected"
+            "Nodes that are unreachable but not declared dead are assumed to return. A warning lists such nodes in the affected"
                     + " clusters; add them to --lose for the worst case.",
             "Exits with status 4 if a file would be lost, or a cluster or the supernode would become unavailable."
         },
@@ -88,6 +88,11 @@ final class WhatIfCommand extends BaseCommand {
                 + (report.lastCopies() == 0 ? "" : " (including encoded chunks without a spare shard)"));
         if (report.bytesToCopy() == 0) {
             out.println("  to re-replicate: nothing");
+            return;
+        }
+        if (!report.enoughNodes()) {
+            out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy())
+                    + ", which needs another node: fewer nodes would accept chunks than the cluster keeps replicas");
             return;
         }
         out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy()) + ", "

@@ -46,9 +46,12 @@ final class NodeListTest {
     }
 
     @Test
-    void undrainDoesNotClaimThatAnUnreachableNodeStoresChunks() {
+    void undrainSaysWhatItHasChanged() {
         ListedNode.Builder node = node("b-disk2", NodeState.LEAVING);
         assertTrue(NodeCommand.afterUndrain(node.build()).contains("is unreachable"));
+        assertEquals(
+                " was not being drained or removed",
+                NodeCommand.afterUndrain(node("b", NodeState.ACTIVE).build()));
         assertEquals(
                 " stores chunks again",
                 NodeCommand.afterUndrain(node.setHealth(Health.HEALTHY).build()));

@@ -143,8 +143,10 @@ record LossForecast(SystemAccess system, Progress progress) {
         Set<Long> inodes = new LinkedHashSet<>();
         long lastCopies = 0;
         long bytesToCopy = 0;
-        long freeBytes = others.stream()
+        List<ClusterNode> accepting = others.stream()
                 .filter(node -> node.listed().getRecord().getState() != NodeState.LEAVING)
+                .toList();
+        long freeBytes = accepting.stream()
                 .mapToLong(node -> node.listed().getUsableFreeBytes())
                 .sum();
         AssessLossRequest.Builder request = AssessLossRequest.newBuilder().setForGood(forGood);
@@ -182,7 +184,8 @@ record LossForecast(SystemAccess system, Progress progress) {
                         .filter(node -> node.listed().getHealth() == Health.SUSPECT)
                         .map(ClusterNode::name)
                         .sorted()
-                        .toList());
+                        .toList(),
+                accepting.size() >= cluster.getReplicas());
     }
 
     /** Returns the cluster's partner if it has copies of all files, and would keep these and its quorum. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param mirrorLagFiles the files whose latest changes that mirror lacks
  * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
  * @param unreachableNodes other nodes that are unreachable now but not declared dead; the report assumes that they return
+ * @param enoughNodes whether a node that accepts chunks would remain for each of the cluster's default replicas
  */
 public record LossReport(
         String cluster,
@@ -37,7 +38,8 @@ public record LossReport(
         @Nullable String mirror,
         long mirrorLagFiles,
         boolean supernodeKeepsQuorum,
-        List<String> unreachableNodes) {
+        List<String> unreachableNodes,
+        boolean enoughNodes) {
     static final int FILES_MAX = 1000;
 
     /** Whether a file would be lost, or the cluster would be unavailable. */
