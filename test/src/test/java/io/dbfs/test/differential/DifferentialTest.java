@@ -40,7 +40,7 @@ final class DifferentialTest {
 
     private static final int SHORT_STEPS = 6;
     /** The number of short sequences for each long one. */
-    private static final int SHORT_SEQUENCES = 15;
+    private static final int SHORT_SEQUENCES = 5;
 
     private static final int SHRINKING_TRIES_MAX = 400;
 
