@@ -15,8 +15,11 @@ public final class KernelPages {
     private final Cache<InodeId, Pages> versions =
             Caffeine.newBuilder().maximumSize(FILES_MAX).executor(Runnable::run).build();
 
-    /** @param opened whether the file was opened at this version, rather than written up to it */
-    private record Pages(long version, boolean opened) {}
+    /**
+     * @param opened whether the file was opened at this version, rather than written up to it
+     * @param invalidation the removal of the pages from before the last change by another mount
+     */
+    private record Pages(long version, boolean opened, PageInvalidation invalidation) {}
 
     /** Whether the last open was at this version, so that the kernel probably has the pages that a reader wants. */
     public boolean wasOpenedAt(InodeId inode, long version) {
@@ -24,16 +27,21 @@ public final class KernelPages {
         return pages != null && pages.opened() && pages.version() == version;
     }
 
-    /** Records an open at {@code version}. Returns whether the pages cached before are still valid. */
-    public boolean keepAt(InodeId inode, long version) {
-        Pages before = versions.asMap().put(inode, new Pages(version, /* opened= */ true));
-        return before != null && before.version() == version;
+    /** Records an open or a lock at {@code version}. The cached pages are valid only if the result is complete. */
+    public PageInvalidation usedAt(InodeId inode, long version) {
+        return versions.asMap()
+                .compute(inode, (same, before) -> {
+                    boolean unchanged = before != null && before.version() == version;
+                    return new Pages(
+                            version, /* opened= */ true, unchanged ? before.invalidation() : new PageInvalidation());
+                })
+                .invalidation();
     }
 
-    /** As {@link #keepAt}, for a version that a commit of this mount may have raised meanwhile. */
-    public boolean keepAtLeast(InodeId inode, long version) {
+    /** As {@link #usedAt}, for a version that a commit of this mount may have raised meanwhile. */
+    public PageInvalidation usedAtLeast(InodeId inode, long version) {
         Pages pages = versions.getIfPresent(inode);
-        return (pages != null && pages.version() >= version) || keepAt(inode, version);
+        return pages != null && pages.version() >= version ? pages.invalidation() : usedAt(inode, version);
     }
 
     /** Marks the pages as stale at the next open, because they may contain data that was never committed. */
@@ -53,7 +61,8 @@ public final class KernelPages {
         versions.asMap()
                 .computeIfPresent(
                         inode,
-                        (same, pages) ->
-                                pages.version() == version - 1 ? new Pages(version, /* opened= */ false) : pages);
+                        (same, pages) -> pages.version() == version - 1
+                                ? new Pages(version, /* opened= */ false, pages.invalidation())
+                                : pages);
     }
 }

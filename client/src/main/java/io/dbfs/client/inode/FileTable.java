@@ -1,5 +1,6 @@
 package io.dbfs.client.inode;
 
+import io.dbfs.client.coherence.PageInvalidation;
 import io.dbfs.client.contents.HomeCluster;
 import io.dbfs.client.contents.ReadAhead;
 import io.dbfs.client.model.Identity;
@@ -67,6 +68,7 @@ public final class FileTable {
                 file,
                 new OpenFlags(inherited.target().flags()),
                 inherited.target().directIo(),
+                new PageInvalidation(),
                 readAhead(file),
                 file.errors().cursorOfInherited(inherited.record().order()),
                 namesSync,

@@ -193,7 +193,7 @@ public final class OpenFile {
         return state.committed().allocatedBytes();
     }
 
-    /** Runs one check of the kernel's pages at a time, so that none succeeds while another is still dropping them. */
+    /** Runs one check of the kernel's pages at a time, so that concurrent locks drop them only once. */
     public void validatePages(Runnable check) {
         synchronized (validation) {
             check.run();

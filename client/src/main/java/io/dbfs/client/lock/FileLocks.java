@@ -1,6 +1,7 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.coherence.KernelPages;
+import io.dbfs.client.coherence.PageInvalidation;
 import io.dbfs.client.contents.HomeCluster;
 import io.dbfs.client.contents.LockFences;
 import io.dbfs.client.inode.AttributeService;
@@ -279,14 +280,9 @@ public final class FileLocks {
 
     /** Called when a lock was granted. Drops data cached here and in the kernel if the file has changed. */
     private void refresh(OpenFile file, ContentsAttributes contents, long stamp) {
-        InodeId inode = file.inode();
         stats.update(contents, stamp);
         eofPages.free(file);
-        file.validatePages(() -> {
-            if (!kernelPages.keepAt(inode, contents.version())) {
-                eofPages.dropAllPages(inode);
-            }
-        });
+        dropOutdatedPages(file, kernelPages.usedAt(file.inode(), contents.version()));
     }
 
     /**
@@ -303,9 +299,14 @@ public final class FileLocks {
         }
         long version = file.contents().version();
         eofPages.free(file);
+        dropOutdatedPages(file, kernelPages.usedAtLeast(file.inode(), version));
+    }
+
+    private void dropOutdatedPages(OpenFile file, PageInvalidation invalidation) {
         file.validatePages(() -> {
-            if (!kernelPages.keepAtLeast(file.inode(), version)) {
+            if (!invalidation.isComplete()) {
                 eofPages.dropAllPages(file.inode());
+                invalidation.complete();
             }
         });
     }

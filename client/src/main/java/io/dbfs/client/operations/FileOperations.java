@@ -1,6 +1,7 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.coherence.KernelPages;
+import io.dbfs.client.coherence.PageInvalidation;
 import io.dbfs.client.contents.ContentsChange;
 import io.dbfs.client.contents.FileReader;
 import io.dbfs.client.contents.HomeCluster;
@@ -200,7 +201,8 @@ public final class FileOperations {
     private FileSystem.Opened opened(Intent intent, OpenFile file, OpenFlags flags, Reservation memory) {
         // Close-to-open consistency: the opener must see everything committed before.
         eofPages.free(file);
-        boolean keepCache = kernelPages.keepAt(file.inode(), file.contents().version());
+        PageInvalidation invalidation =
+                kernelPages.usedAt(file.inode(), file.contents().version());
         // The kernel would split appends at page boundaries, and cache them at the file size that it last saw.
         boolean direct = (flags.appends() && flags.writes()) || eofPages.bypassesPageCache(file);
         HandleId handle = handles.add(
@@ -209,13 +211,14 @@ public final class FileOperations {
                         file,
                         flags,
                         direct,
+                        invalidation,
                         files.readAhead(file),
                         file.errors().cursor(),
                         names.syncOf(file.inode()),
                         new DropBehind()),
                 memory,
                 HandleRecords.Target.file(file.inode(), flags.bits(), direct));
-        return new FileSystem.Opened(handle, keepCache, direct);
+        return new FileSystem.Opened(handle, invalidation.isComplete(), direct);
     }
 
     void limitReadAhead(HandleId id, long end) {
@@ -229,9 +232,16 @@ public final class FileOperations {
         handles.restore(inherited, () -> files.reopen(identity, inherited, namesSync), this::release);
     }
 
+    /** Returns the handle of a program's request, which shows that its open has returned. A release does not show that. */
+    private FileHandle used(HandleId id) {
+        FileHandle handle = handles.get(id);
+        handle.invalidation().complete();
+        return handle;
+    }
+
     /** Returns a handle whose file has known attributes, which an inherited one lacks until its first use. */
     FileHandle loaded(HandleId id) {
-        FileHandle handle = handles.get(id);
+        FileHandle handle = used(id);
         if (handle.file().isUnknown()) {
             loadMap(handle.file());
         }
@@ -285,7 +295,7 @@ public final class FileOperations {
     }
 
     public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
-        OpenFile file = handles.get(owner.handle()).file();
+        OpenFile file = used(owner.handle()).file();
 
         PendingLock pending = locks.lock(file, files.home(file), handles.account(owner.handle()), owner, lock, waits);
         if (!handles.isOpen(owner.handle())) {
@@ -301,7 +311,7 @@ public final class FileOperations {
     }
 
     public void flush(HandleId id) {
-        FileHandle handle = handles.get(id);
+        FileHandle handle = used(id);
         if (handle.flags().writes()) {
             try {
                 handle.file().writer().flush();

@@ -82,6 +82,42 @@ final class TwoMountsIT {
                 os.removexattr('strict/file', 'system.posix_acl_access'); expect(True, 'the removal of an ACL')
             """;
 
+    /** Caches files in the working directory, overwrites them through the mount in the argument, and opens each in four threads. */
+    private static final String CONCURRENT_OPENS = """
+            import concurrent.futures, ctypes, mmap, os, sys, threading
+            SIZE, THREADS = 4 << 20, 4
+            names = [f'concurrent/{number}' for number in range(12)]
+            for name in names + ['concurrent/probe']:
+                with open(name, 'wb') as file:
+                    file.write(bytes(SIZE))
+                os.utime(name, (1, 1))
+                with open(name, 'rb') as file:
+                    file.read()
+            for name in names + ['concurrent/probe']:
+                with open(os.path.join(sys.argv[1], name), 'r+b', buffering=0) as file:
+                    os.pwrite(file.fileno(), b'new', SIZE - 3)
+                    os.utime(file.fileno(), (1, 1))
+            def is_cached(name):
+                with open(name, 'rb', buffering=0) as file:
+                    os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+                    file.read(1)
+                    with mmap.mmap(file.fileno(), 1, access=mmap.ACCESS_COPY) as page:
+                        resident = ctypes.c_ubyte()
+                        address = ctypes.c_void_p(ctypes.addressof(ctypes.c_char.from_buffer(page)))
+                        assert ctypes.CDLL(None).mincore(address, ctypes.c_size_t(1), ctypes.byref(resident)) == 0
+                        return resident.value & 1
+            # A file bypasses the page cache for a while after a remote change. The probe was changed last.
+            while not is_cached('concurrent/probe'):
+                pass
+            barrier = threading.Barrier(THREADS)
+            def last_bytes(name):
+                barrier.wait()
+                with open(name, 'rb', buffering=0) as file:
+                    return os.pread(file.fileno(), 3, SIZE - 3)
+            with concurrent.futures.ThreadPoolExecutor(THREADS) as threads:
+                print(*{data for name in names for data in threads.map(last_bytes, [name] * THREADS)})
+            """;
+
     private Deployment deployment;
     private InProcessMount second;
 
@@ -123,6 +159,15 @@ final class TwoMountsIT {
             // Other classes use this root directory.
             Shell.run(deployment.mount(), "chown 0 . && chmod 755 .");
         }
+    }
+
+    @Test
+    void programsThatOpenAChangedFileAtOnceAllReadTheNewData() {
+        Shell.run(deployment.mount(), "mkdir concurrent");
+        String read = Shell.run(
+                deployment.mount(), "python3 - '" + second.path() + "' <<'END'\n" + CONCURRENT_OPENS + "END\n");
+        assertEquals("b'new'\n", read);
+        Shell.run(deployment.mount(), "rm -r concurrent");
     }
 
     /** By rename(2) alone, without looking at the new name first, as mv would. */
