@@ -92,7 +92,7 @@ final class WhatIfCommand extends BaseCommand {
         }
         if (!report.enoughNodes()) {
             out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy())
-                    + ", which needs another node: fewer nodes would accept chunks than the cluster keeps replicas");
+                    + ", which does not fit: too few nodes would remain for all replicas, so add a node first");
             return;
         }
         out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy()) + ", "
