@@ -120,10 +120,16 @@ class_archive() {
 }
 
 # archive_commands FILE CLASSPATH: makes an archive without a running system. archive-daemons replaces it with a better one.
+# If FILE is missing afterwards, the last line of $archive_output tells why.
 archive_commands() {
+  local status=0
   # A command that fails to connect to port 1 loads two thirds of the classes that other commands need.
-  limited_java "${jvm[@]}" -XX:ArchiveClassesAtExit="$1.$$" -cp "$2" io.dbfs.cli.Dbfs \
-    status --supernodes 127.0.0.1:1 >/dev/null 2>&1 || ! was_killed $? || rm -f "$1.$$"
+  archive_output=$(limited_java "${jvm[@]}" -XX:ArchiveClassesAtExit="$1.$$" -cp "$2" io.dbfs.cli.Dbfs \
+    status --supernodes 127.0.0.1:1 2>&1) || status=$?
+  if was_killed "$status"; then
+    archive_output=$(describe_kill "$archive_seconds_max")
+    rm -f "$1.$$"
+  fi
   [[ ! -f $1.$$ ]] || mv -f "$1.$$" "$1"
 }
 
@@ -134,6 +140,9 @@ limited_java() { timeout --foreground --signal KILL "$archive_seconds_max" "$JAV
 
 # was_killed STATUS: before coreutils 9.1, `timeout` exits with 124 even if it has sent SIGKILL.
 was_killed() { [[ $1 -eq 137 || $1 -eq 124 ]]; }
+
+# describe_kill SECONDS
+describe_kill() { echo "the JVM was killed, either for lack of memory or at its time limit of $1 seconds"; }
 
 # role_of ARGUMENT...: the role whose flags a command line needs. A command that only starts a background server is a tool.
 role_of() {

@@ -78,7 +78,7 @@ public final class LocalSystem implements AutoCloseable {
     private static LocalSystem startIn(Path data) throws IOException {
         DataDirectory hold = DataDirectory.open(data, "up", LocalLayout.CLUSTER);
         try {
-            LocalSystem system = new LocalSystem(hold, LocalLayout.open(data, new FreePorts(new SecureRandom())));
+            LocalSystem system = new LocalSystem(hold, LocalLayout.open(data, freePorts()));
             try {
                 system.startServers();
                 return system;
@@ -91,6 +91,12 @@ public final class LocalSystem implements AutoCloseable {
             hold.close();
             throw failure;
         }
+    }
+
+    /** The system that builds the class archives sets the property, because it runs while a user's system starts. */
+    private static FreePorts freePorts() {
+        SecureRandom random = new SecureRandom();
+        return Boolean.getBoolean("dbfs.temporary") ? FreePorts.temporary(random) : new FreePorts(random);
     }
 
     /** Whether a data directory belongs to an all-in-one system, and not to separate servers. */

@@ -68,11 +68,11 @@ final class ClassArchiveTest {
 
     /** The archive is built in the background while the first real server starts. */
     @Test
-    void theTemporarySystemLeavesThePortOfTheConsoleFree() {
+    void theTemporarySystemLeavesThePortsOfOtherSystemsFree() {
         build("");
 
         String call = Shell.run(directory, "grep ' up ' calls");
-        assertTrue(call.contains(" --console off"), call);
+        assertTrue(call.contains(" --console off") && call.contains(" -Ddbfs.temporary=true "), call);
     }
 
     @Test
@@ -135,8 +135,23 @@ final class ClassArchiveTest {
     void aMissingArchiveOfCommandsIsReported() {
         Shell.run(directory, "echo daemons >daemons-.jsa");
 
-        String result = build("ON_COMMAND='exit 1'");
-        assertTrue(result.contains("/commands-.jsa: not written; ") && result.endsWith("status 1\ndaemons\n"), result);
+        assertEquals("""
+                dbfs: the class archive of commands was not written: no space
+                status 1
+                daemons
+                """, build("ON_COMMAND='echo starting; echo no space; exit 1'"));
+    }
+
+    @Test
+    void aKilledJvmLeavesNoSmallerArchive() {
+        Shell.run(directory, "echo daemons >daemons-.jsa");
+
+        assertEquals("""
+                dbfs: the class archive of commands was not written: \
+                the JVM was killed, either for lack of memory or at its time limit of 120 seconds
+                status 1
+                daemons
+                """, build("ON_COMMAND='echo partial >$output; exit 137'"));
     }
 
     @Test
