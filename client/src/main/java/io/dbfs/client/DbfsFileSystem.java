@@ -250,12 +250,12 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public Created create(Caller caller, InodeId parent, Name name, int mode, int flags) {
-        return mount.files.create(caller, parent, name, mode, new OpenFlags(flags));
+        return mount.creation.create(caller, parent, name, mode, new OpenFlags(flags));
     }
 
     @Override
     public Created createUnnamed(Caller caller, InodeId parent, int mode, int flags) {
-        return mount.files.createUnnamed(caller, parent, mode, new OpenFlags(flags));
+        return mount.creation.createUnnamed(caller, parent, mode, new OpenFlags(flags));
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.dbfs.client.lock.LockTimeouts;
 import io.dbfs.client.operations.AttributeChanges;
 import io.dbfs.client.operations.CacheEviction;
 import io.dbfs.client.operations.Directories;
+import io.dbfs.client.operations.FileCreation;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.FileTransfers;
 import io.dbfs.client.operations.FlagOperations;
@@ -88,6 +89,7 @@ final class MountAssembly {
     final NameOperations names;
     final Directories directories;
     final FileOperations files;
+    final FileCreation creation;
     final FileTransfers transfers;
     final RangeCopies copies;
     final FileLocks locks;
@@ -177,6 +179,7 @@ final class MountAssembly {
         HandleRecords handles = HandleRecords.live(store);
         FileTable table = new FileTable(open, unsynced, factory, budget, handles, session::releaseOrphan);
         this.files = new FileOperations(names, stats, table, kernelPages, eofPages, statistics, locks, xattrs, quotas);
+        this.creation = new FileCreation(names, stats, table, files);
         this.trees = new TreeSync(table, errors, stats, supernode, tree.root());
         this.transfers = new FileTransfers(files, stats, kernelPages, notices, eofPages, locks, quotas);
         this.copies = new RangeCopies(files, eofPages, quotas);
@@ -184,7 +187,7 @@ final class MountAssembly {
         this.directories = new Directories(
                 supernode, nameCaches, stats, budget, threads.listings(), handles, session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
-        this.objects = new ObjectOperations(supernode, clusters, names, files, stats);
+        this.objects = new ObjectOperations(supernode, clusters, names, creation, files, stats);
         this.snapshots = newSnapshotFileSystems(factory);
         this.owned = new OwnedNames(supernode, stats);
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches, tree);
@@ -242,7 +245,7 @@ final class MountAssembly {
         return new SnapshotFileSystems(
                 connection.system().snapshots(),
                 factory,
-                files,
+                creation,
                 copies,
                 objects,
                 budget,
@@ -289,7 +292,7 @@ final class MountAssembly {
             return false;
         }
         // Check this first: once a create has finished, its file shows up among the open files.
-        boolean mayBeCreating = files.mayBeCreating(inode);
+        boolean mayBeCreating = creation.mayBeCreating(inode);
         return stats.tryRelease(inode) && !mayBeCreating && !directories.holds(inode);
     }
 

@@ -15,21 +15,15 @@ import io.dbfs.client.inode.FileTable;
 import io.dbfs.client.inode.Handles;
 import io.dbfs.client.inode.OpenFile;
 import io.dbfs.client.inode.OpenFlags;
-import io.dbfs.client.inode.UnnamedFiles;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.model.ContentsAttributes;
-import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.takeover.HandleRecords;
 import io.dbfs.common.Caller;
-import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.Name;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
@@ -41,6 +35,7 @@ import io.dbfs.common.takeover.Intent;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Operations on regular files by handle: open, lock, flush, release. Thread-safe; blocks. */
 public final class FileOperations {
@@ -54,7 +49,6 @@ public final class FileOperations {
     private final FileLocks locks;
     private final XattrOperations xattrs;
     private final FileQuotas quotas;
-    private final UnnamedFiles unnamed = new UnnamedFiles();
     private final Handles<FileHandle> handles;
     /** The source of {@link #contentsVersion}s that equal no other. */
     private final AtomicLong uncommittedVersions = new AtomicLong();
@@ -81,72 +75,16 @@ public final class FileOperations {
         this.handles = files.newHandles();
     }
 
-    public FileSystem.Created create(Caller caller, InodeId parent, Name name, int mode, OpenFlags flags) {
-        return handles.opening(
-                caller,
-                memory -> create(
-                        caller,
-                        NameCommand.Create.file(new EntryName(parent, name), mode, flags.exclusive()),
-                        flags,
-                        memory));
-    }
-
-    /** Creates a new file in a given cluster, and opens it for reading and writing. */
-    public FileSystem.Created createIn(Caller caller, EntryName entry, int mode, ClusterId home) {
-        return handles.opening(
-                caller,
-                memory -> create(caller, NameCommand.Create.fileIn(entry, mode, home), OpenFlags.O_RDWR, memory));
-    }
-
-    private FileSystem.Created create(Caller caller, NameCommand.Create command, OpenFlags flags, Reservation memory) {
-        EntryName entry = command.entry();
-        NameOutcome outcome = names.execute(caller, command);
-        Identity identity = outcome.inode();
-        if (!outcome.created()) {
-            OpenChecks.requireOwner(caller, identity, flags);
-            FileSystem.Opened opened = open(caller, identity.inode(), flags, memory);
-            return new FileSystem.Created(names.existing(entry, identity), opened);
-        }
-        OpenFile file = files.open(identity);
-        return new FileSystem.Created(names.made(entry, identity), opened(caller.intent(), file, flags, memory));
-    }
-
-    /** open(2) with O_TMPFILE. */
-    public FileSystem.Created createUnnamed(Caller caller, InodeId parent, int mode, OpenFlags flags) {
-        return handles.opening(
-                caller,
-                memory -> createUnnamed(
-                        caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()), flags, memory));
-    }
-
-    /** Creates an unnamed file, and opens it for reading and writing. */
-    FileSystem.Created createUnnamed(Caller caller, NameCommand.CreateUnnamed command) {
-        return handles.opening(caller, memory -> createUnnamed(caller, command, OpenFlags.O_RDWR, memory));
-    }
-
-    private FileSystem.Created createUnnamed(
-            Caller caller, NameCommand.CreateUnnamed command, OpenFlags flags, Reservation memory) {
-        OpenFile file = unnamed.make(() -> {
-            Identity identity = names.execute(caller, command).inode();
-            return files.open(identity);
-        });
-        file.orphaned();
-        file.createdIn(command.parent());
-        FileSystem.Entry entry =
-                new FileSystem.Entry(stats.ofNew(file.identity()), 0, stats.forKernelNanos(file.inode()));
-        return new FileSystem.Created(entry, opened(caller.intent(), file, flags, memory));
-    }
-
-    /** Whether this unlinked inode may be a file that {@link #createUnnamed} is about to open. */
-    public boolean mayBeCreating(InodeId inode) {
-        return unnamed.mayBeCreating(inode);
+    /** Runs an open or a create after reserving the memory for its handle. */
+    <T> T opening(Caller caller, Function<Reservation, T> open) {
+        return handles.opening(caller, open);
     }
 
     public FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags) {
         return handles.opening(caller, memory -> open(caller, inode, flags, memory));
     }
 
-    private FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags, Reservation memory) {
+    FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags, Reservation memory) {
         Identity identity = stats.oldIdentity(inode);
         OpenChecks.requireRegular(identity);
         OpenFile file = files.open(identity);
@@ -198,7 +136,7 @@ public final class FileOperations {
         return reply;
     }
 
-    private FileSystem.Opened opened(Intent intent, OpenFile file, OpenFlags flags, Reservation memory) {
+    FileSystem.Opened opened(Intent intent, OpenFile file, OpenFlags flags, Reservation memory) {
         // Close-to-open consistency: the opener must see everything committed before.
         eofPages.free(file);
         PageInvalidation invalidation =

@@ -27,7 +27,12 @@ import java.util.Optional;
 
 /** The operations for object storage on the live filesystem. Thread-safe; blocks. */
 public record ObjectOperations(
-        NamesClient supernode, Clusters clusters, NameOperations names, FileOperations files, AttributeService stats)
+        NamesClient supernode,
+        Clusters clusters,
+        NameOperations names,
+        FileCreation creation,
+        FileOperations files,
+        AttributeService stats)
         implements ObjectAccess {
     /** Bypasses the caches: a listing must be current, and would evict the attributes of the files that are in use. */
     @Override
@@ -75,7 +80,7 @@ public record ObjectOperations(
 
     /** This variant accepts a neighbour that may be in a snapshot. */
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
-        return files.createUnnamed(
+        return creation.createUnnamed(
                 caller,
                 new NameCommand.CreateUnnamed(
                         parent, mode, /* staysUnnamed= */ false, homeOf(neighbour), StoragePolicy.DEFAULT));
@@ -95,7 +100,7 @@ public record ObjectOperations(
                 .map(Identity::policy)
                 .findFirst()
                 .orElse(StoragePolicy.DEFAULT);
-        return files.createUnnamed(
+        return creation.createUnnamed(
                 caller,
                 new NameCommand.CreateUnnamed(
                         parent,

@@ -3,7 +3,7 @@ package io.dbfs.client.snapshot;
 import io.dbfs.client.inode.OpenFlags;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.FileCreation;
 import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.client.snapshot.SnapshotNodes.Node;
 import io.dbfs.common.Attributes;
@@ -42,7 +42,7 @@ final class SnapshotFileSystem extends ReadOnlySnapshots {
     private final OpenSnapshotFiles files;
     private final SmallNumbersFeature smallNumbers;
     private final ObjectAccess objects;
-    private final FileOperations liveFiles;
+    private final FileCreation liveFiles;
     private final RangeCopies copies;
     private final Supplier<SnapshotAccess.Temporary> temporarySnapshots;
 
@@ -56,7 +56,7 @@ final class SnapshotFileSystem extends ReadOnlySnapshots {
             OpenSnapshotFiles files,
             SmallNumbersFeature smallNumbers,
             ObjectAccess objects,
-            FileOperations liveFiles,
+            FileCreation liveFiles,
             RangeCopies copies,
             Supplier<SnapshotAccess.Temporary> temporarySnapshots) {
         super(live, nodes);

@@ -2,7 +2,7 @@ package io.dbfs.client.snapshot;
 
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.inode.FileFactory;
-import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.FileCreation;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.common.Name;
@@ -19,7 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class SnapshotFileSystems {
     private final SnapshotClient client;
     private final FileFactory factory;
-    private final FileOperations liveFiles;
+    private final FileCreation liveFiles;
     private final RangeCopies copies;
     private final ObjectOperations liveObjects;
     private final HeapBudget budget;
@@ -31,7 +31,7 @@ public final class SnapshotFileSystems {
     public SnapshotFileSystems(
             SnapshotClient client,
             FileFactory factory,
-            FileOperations liveFiles,
+            FileCreation liveFiles,
             RangeCopies copies,
             ObjectOperations liveObjects,
             HeapBudget budget,
