@@ -61,6 +61,26 @@ final class WhatIfTest {
         assertTrue(ofBoth.contains("without node-2, node-3") && !ofBoth.contains("warning"), ofBoth);
     }
 
+    @Test
+    void theNumberOfANodeIsRefusedWithItsName() {
+        String list = CommandRun.of("node", "list", "--supernodes", supernode).out();
+        String number = list.lines()
+                .map(line -> line.strip().split(" +"))
+                .filter(row -> row.length > 1 && row[1].equals("node-2"))
+                .findFirst()
+                .orElseThrow()[0];
+
+        for (CommandRun run : List.of(
+                CommandRun.of("whatif", "--lose", number, "--supernodes", supernode),
+                CommandRun.of("node", "drain", number, "--supernodes", supernode),
+                CommandRun.of("node", "remove", number, "--supernodes", supernode))) {
+            assertEquals(1, run.status());
+            assertTrue(
+                    run.err().toString().contains(number + " is the number of a node; use its name instead: node-2"),
+                    run.err().toString());
+        }
+    }
+
     private String whatif(String lost) {
         return CommandRun.of("whatif", "--lose", lost, "--supernodes", supernode)
                 .out();

@@ -1,14 +1,12 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.admin.check.Forecast;
-import io.dbfs.admin.check.LossReport;
 import io.dbfs.admin.check.SupernodeLoss;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
-import io.dbfs.common.config.Quantities;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -47,7 +45,7 @@ final class WhatIfCommand extends BaseCommand {
     protected void run() {
         Forecast forecast = system.admin().replicas().forecast(names, progress());
         output.print(forecast.clusters(), (all, out) -> {
-            all.forEach(report -> print(report, out));
+            all.forEach(report -> LossText.print(report, out));
             print(forecast.supernode(), out);
         });
         if (forecast.isHarmful()) {
@@ -57,47 +55,6 @@ final class WhatIfCommand extends BaseCommand {
                             ? "files would be lost, or a cluster would become unavailable"
                             : "the supernode would lose its quorum, so all files would become unavailable");
         }
-    }
-
-    private static void print(LossReport report, PrintWriter out) {
-        out.println("Cluster " + report.cluster() + " without " + String.join(", ", report.nodes()));
-        out.println(
-                report.keepsMajority()
-                        ? "  available: the cluster keeps its quorum"
-                        : "  unavailable: no file can be read until the cluster has a quorum again");
-        LossText.lostFiles(report).forEach(out::println);
-        if (!report.unreachableNodes().isEmpty()) {
-            out.println(
-                    "  warning: this assumes that the nodes that are unreachable now return first; otherwise, add --lose "
-                            + String.join(",", report.unreachableNodes()));
-        }
-        if (report.chunksAlreadyLost() > 0) {
-            out.println("  chunks that are already unreadable: " + report.chunksAlreadyLost()
-                    + " (see: dbfs status --lost)");
-        }
-        if (report.mirror() != null && report.isHarmful()) {
-            out.println("  its mirror " + report.mirror()
-                    + (report.mirrorLagFiles() == 0
-                            ? " has replicas of all files"
-                            : " lacks the latest changes to " + report.mirrorLagFiles() + " of the files")
-                    + (report.supernodeKeepsQuorum()
-                            ? " and can take over: dbfs cluster fail " + report.cluster()
-                            : " and cannot take over while the supernode has no quorum"));
-        }
-        out.println("  chunks with one replica left: " + report.lastCopies()
-                + (report.lastCopies() == 0 ? "" : " (including encoded chunks without a spare shard)"));
-        if (report.bytesToCopy() == 0) {
-            out.println("  to re-replicate: nothing");
-            return;
-        }
-        if (!report.enoughNodes()) {
-            out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy())
-                    + ", which does not fit: too few nodes would remain for all replicas, so add a node first");
-            return;
-        }
-        out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy()) + ", "
-                + (report.bytesToCopy() <= report.freeBytes() ? "which fits" : "which does not fit")
-                + ": the remaining nodes have room for " + Quantities.describeBytes(report.freeBytes()));
     }
 
     private static void print(SupernodeLoss loss, PrintWriter out) {

@@ -49,7 +49,7 @@ public final class RemovalPolicy {
             throw new FsException(
                     Errno.EBUSY,
                     node + " is dead and has the last replica of " + Quantities.count(removal.lastCopies(), "chunk")
-                            + " (expected: restart it first, so that they can be copied)");
+                            + " (expected: restart it first, so that its data can be copied; dbfs node remove --force discards that data)");
         }
         if (removal.others().size() < removal.copies()) {
             throw new FsException(
@@ -98,7 +98,7 @@ public final class RemovalPolicy {
             throw new FsException(
                     Errno.EBUSY,
                     "node " + removal.name()
-                            + " is a voter, and removing it would lose quorum (expected: start the other voters first)");
+                            + " is needed: without its vote, the cluster has no quorum (expected: start the other voters first)");
         }
     }
 }

@@ -41,6 +41,7 @@ record LossForecast(SystemAccess system, Progress progress) {
         for (String name : names) {
             if (all.stream().noneMatch(node -> isNamed(node, name))
                     && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
+                NodeAdmin.refuseNumber(name, all);
                 throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
                         + all.stream()
                                 .flatMap(LossForecast::namesOf)

@@ -59,6 +59,7 @@ public record NodeAdmin(SystemAccess access) {
         List<ClusterNode> found =
                 nodes.stream().filter(node -> node.name().equals(name)).toList();
         if (found.isEmpty()) {
+            refuseNumber(name, nodes);
             throw CommandFailure.failed("no node is named " + name + " (available: "
                     + (nodes.isEmpty()
                             ? "none"
@@ -69,6 +70,23 @@ public record NodeAdmin(SystemAccess access) {
             throw CommandFailure.usage("several clusters have a node named " + name + "; use --cluster NAME");
         }
         return found.get(0);
+    }
+
+    /**
+     * Explains an unknown name that is the number of a node. Numbers do not select nodes, because each cluster has its own, and
+     * because node 1 can be named {@code node-3}.
+     *
+     * @throws CommandFailure if one of the nodes has this number
+     */
+    public static void refuseNumber(String name, List<ClusterNode> nodes) {
+        List<String> names = nodes.stream()
+                .filter(node -> String.valueOf(node.id()).equals(name))
+                .map(ClusterNode::name)
+                .toList();
+        if (!names.isEmpty()) {
+            throw CommandFailure.failed(
+                    name + " is the number of a node; use its name instead: " + String.join(" or ", names));
+        }
     }
 
     /**
