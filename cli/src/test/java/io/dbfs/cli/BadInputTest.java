@@ -160,6 +160,14 @@ class BadInputTest {
         refused(ExitCode.USAGE, "--for", "node", "maintenance", "a");
         refused(ExitCode.USAGE, "--for: soon (expected: a time", "node", "maintenance", "a", "--for", "soon");
         refused(
+                ExitCode.USAGE,
+                "--for: 31d (expected: a time of at most 30d",
+                "node",
+                "maintenance",
+                "a",
+                "--for",
+                "31d");
+        refused(
                 ExitCode.UNAVAILABLE,
                 "supernode cannot be reached: 127.0.0.1:1",
                 "node",

@@ -81,6 +81,55 @@ final class WhatIfTest {
         }
     }
 
+    @Test
+    void anEmptyNameIsAUsageError() {
+        for (String lost : List.of("", ",", ",node-2")) {
+            CommandRun run = CommandRun.of("whatif", "--lose", lost, "--supernodes", supernode);
+
+            assertEquals(2, run.status(), lost);
+            assertEquals("", run.out(), lost);
+        }
+    }
+
+    @Test
+    void anUnknownNameIsRefusedWithTheAddressOfTheSupernodeAmongTheChoices() {
+        CommandRun run = CommandRun.of("whatif", "--lose", "nowhere", "--supernodes", supernode);
+
+        assertTrue(run.err().toString().contains(supernode), run.err().toString());
+    }
+
+    @Test
+    void aRefusedRemovalNamesTheDrainThatPreventsIt() {
+        assertEquals(
+                0,
+                CommandRun.of("node", "drain", "node-3", "--supernodes", supernode)
+                        .status());
+
+        CommandRun run = CommandRun.of("node", "drain", "node-2", "--supernodes", supernode);
+
+        assertTrue(
+                run.err().toString().contains("or run: dbfs node undrain node-3"),
+                run.err().toString());
+        assertEquals(
+                0,
+                CommandRun.of("node", "undrain", "node-3", "--supernodes", supernode)
+                        .status());
+        assertEquals(
+                0,
+                CommandRun.of("node", "drain", "node-2", "--supernodes", supernode)
+                        .status());
+    }
+
+    @Test
+    void aForcedRemovalBeginsWithItsForecast() {
+        CommandRun run = CommandRun.of("node", "remove", "node-2", "--force", "--supernodes", supernode);
+
+        assertEquals(0, run.status(), run.err().toString());
+        assertTrue(
+                run.out().startsWith("Cluster local without node-2\n  no file is lost\nnode node-2 is being removed"),
+                run.out());
+    }
+
     private String whatif(String lost) {
         return CommandRun.of("whatif", "--lose", lost, "--supernodes", supernode)
                 .out();

@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
         footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
 final class NodeCommand extends BaseCommand {
     private static final int PORT_MAX = 65_534;
+    private static final Duration WINDOW_MAX = Duration.ofDays(30);
 
     @Mixin
     private ServerOptions server;
@@ -294,8 +295,10 @@ final class NodeCommand extends BaseCommand {
                     String name,
             @ArgGroup(multiplicity = "1") Window period,
             @Mixin DiskSelection disks) {
-        Duration duration =
-                period.end ? Duration.ZERO : ArgumentChecks.duration("--for", period.length, "a time, such as 1h");
+        Duration duration = period.end
+                ? Duration.ZERO
+                : ArgumentChecks.duration(
+                        "--for", period.length, Duration.ofMillis(1), WINDOW_MAX, "a time of at most 30d, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
         for (ClusterNode one : disks.of(nodes, name, err())) {
             nodes.maintain(one, duration);
@@ -339,6 +342,7 @@ final class NodeCommand extends BaseCommand {
         ClusterNode node = nodes.named(name);
         String next = afterRemoval(node, nodes.ofProcess(node));
         if (force) {
+            out().println("Cluster " + node.cluster().getName() + " without " + name);
             LossText.lostFiles(system.admin().replicas().forecastRemoval(node, progress()))
                     .forEach(out()::println);
             nodes.forceRemove(node);

@@ -15,10 +15,12 @@ public final class LossText {
     /** Prints the forecast for one cluster. */
     static void print(LossReport report, PrintWriter out) {
         out.println("Cluster " + report.cluster() + " without " + String.join(", ", report.nodes()));
-        out.println(
-                report.keepsMajority()
-                        ? "  available: the cluster keeps its quorum"
-                        : "  unavailable: its files cannot be read until it has a quorum again");
+        if (report.allFiles() == 0) {
+            out.println(
+                    report.keepsMajority()
+                            ? "  available: the cluster keeps its quorum"
+                            : "  unavailable: its files cannot be read until it has a quorum again");
+        }
         lostFiles(report).forEach(out::println);
         if (!report.unreachableNodes().isEmpty()) {
             out.println(

@@ -43,6 +43,9 @@ final class WhatIfCommand extends BaseCommand {
 
     @Override
     protected void run() {
+        if (names.isEmpty() || names.contains("")) {
+            throw CommandFailure.usage("--lose: a name is empty (expected: names that are separated by commas)");
+        }
         Forecast forecast = system.admin().replicas().forecast(names, progress());
         output.print(forecast.clusters(), (all, out) -> {
             all.forEach(report -> LossText.print(report, out));

@@ -13,7 +13,6 @@ final class LossTextTest {
     void theLossOfAWholeClusterLeavesNothingToRepair() {
         assertEquals("""
                 Cluster main without a
-                  unavailable: its files cannot be read until it has a quorum again
                   no replica of the metadata remains: all files of the cluster are lost (21)
                 """, forecast(/* keepsQuorum= */ false, 21));
     }

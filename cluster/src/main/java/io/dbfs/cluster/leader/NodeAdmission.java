@@ -234,12 +234,15 @@ final class NodeAdmission {
         boolean alive = node.getState() == NodeState.ACTIVE && nodes.health(id) == Health.HEALTHY;
         List<VoterPolicy.Peer> peers = nodes.peers();
         List<Member> members = group.group().members();
+        List<NodeRecord> leaving = nodes.records().stream()
+                .filter(other -> other.getState() == NodeState.LEAVING && other.getNodeId() != id)
+                .toList();
         return new RemovalPolicy.Removal(
                 node.getName(),
                 alive,
                 alive ? nodes.storedBytes(id) : 0,
-                nodes.records().stream()
-                        .filter(other -> other.getState() == NodeState.LEAVING && other.getNodeId() != id)
+                leaving.stream().map(NodeRecord::getName).toList(),
+                leaving.stream()
                         .mapToLong(other -> nodes.storedBytes(other.getNodeId()))
                         .sum(),
                 alive ? 0 : lastCopies(id),

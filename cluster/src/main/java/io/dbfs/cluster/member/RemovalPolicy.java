@@ -15,6 +15,7 @@ public final class RemovalPolicy {
      * @param name of the node
      * @param alive whether its chunks can be read
      * @param storedBytes bytes of its chunks; 0 if it is dead
+     * @param leaving the names of the other nodes that are drained or being removed
      * @param leavingBytes bytes of chunks that the others have to take from nodes that are leaving already
      * @param lastCopies chunks without a replica on any other live node
      * @param others nodes that may store its chunks
@@ -26,6 +27,7 @@ public final class RemovalPolicy {
             String name,
             boolean alive,
             long storedBytes,
+            List<String> leaving,
             long leavingBytes,
             long lastCopies,
             List<Candidate> others,
@@ -33,8 +35,15 @@ public final class RemovalPolicy {
             List<VoterPolicy.Peer> voters,
             VoterPolicy.Peer self) {
         public Removal {
+            leaving = List.copyOf(leaving);
             others = List.copyOf(others);
             voters = List.copyOf(voters);
+        }
+
+        /** Formats a remedy, with the alternative of returning a node to service. */
+        private String expected(String remedy) {
+            return " (expected: " + remedy
+                    + (leaving.isEmpty() ? "" : ", or run: dbfs node undrain " + leaving.getFirst()) + ")";
         }
     }
 
@@ -57,7 +66,7 @@ public final class RemovalPolicy {
                     node + " is needed: without it "
                             + Quantities.count(removal.others().size(), "node is", "nodes are") + " left for "
                             + Quantities.count(removal.copies(), "replica")
-                            + " of each chunk (expected: add a node first)");
+                            + " of each chunk" + removal.expected("add a node first"));
         }
         long room = removal.others().stream().mapToLong(Candidate::freeBytes).sum();
         long excess = removal.storedBytes() + removal.leavingBytes() - room;
@@ -66,7 +75,7 @@ public final class RemovalPolicy {
                     Errno.ENOSPC,
                     Quantities.describeBytes(Math.min(excess, removal.storedBytes())) + " of the "
                             + Quantities.describeBytes(removal.storedBytes()) + " on " + node
-                            + " do not fit on the other nodes (expected: add a node first)");
+                            + " do not fit on the other nodes" + removal.expected("add a node first"));
         }
         checkMajority(removal);
     }
@@ -83,8 +92,8 @@ public final class RemovalPolicy {
         if (processes.contains(removal.self()) && left < Math.min(2, removal.copies())) {
             throw new FsException(
                     Errno.EBUSY,
-                    "node " + removal.name()
-                            + " is needed: without it, the metadata is not replicated (expected: add a host first)");
+                    "node " + removal.name() + " is needed: without it, the metadata is not replicated"
+                            + removal.expected("add a host first"));
         }
     }
 
@@ -97,8 +106,8 @@ public final class RemovalPolicy {
         if (removal.voters().contains(removal.self()) && !VoterPolicy.keepsMajority(removal.voters(), removal.self())) {
             throw new FsException(
                     Errno.EBUSY,
-                    "node " + removal.name()
-                            + " is needed: without its vote, the cluster has no quorum (expected: start the other voters first)");
+                    "node " + removal.name() + " is needed: without it, too few voters are in service for a quorum"
+                            + removal.expected("start the other voters first"));
         }
     }
 }

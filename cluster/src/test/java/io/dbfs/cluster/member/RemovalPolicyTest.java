@@ -48,10 +48,11 @@ class RemovalPolicyTest {
                 "40.0 GiB of the 100 GiB on node disk1 do not fit on the other nodes (expected: add a node first)",
                 assertThrows(
                                 FsException.class,
-                                () -> RemovalPolicy.check(
-                                        new Removal("disk1", true, 100L << 30, 0, 0, others, 2, List.of(A, B, C), A)))
+                                () -> RemovalPolicy.check(new Removal(
+                                        "disk1", true, 100L << 30, List.of(), 0, 0, others, 2, List.of(A, B, C), A)))
                         .getMessage());
-        Removal second = new Removal("disk1", true, 40L << 30, 30L << 30, 0, others, 2, List.of(A, B, C), A);
+        Removal second =
+                new Removal("disk1", true, 40L << 30, List.of("disk2"), 30L << 30, 0, others, 2, List.of(A, B, C), A);
         assertEquals(Errno.ENOSPC, refusal(second));
     }
 
@@ -81,6 +82,6 @@ class RemovalPolicyTest {
         List<Candidate> candidates = IntStream.range(0, others)
                 .mapToObj(i -> new Candidate(i + 10, "h:1", FailureDomain.ofHost("h"), 1000, 0))
                 .toList();
-        return new Removal("disk1", alive, storedBytes, 0, lastCopies, candidates, 2, voters, self);
+        return new Removal("disk1", alive, storedBytes, List.of(), 0, lastCopies, candidates, 2, voters, self);
     }
 }

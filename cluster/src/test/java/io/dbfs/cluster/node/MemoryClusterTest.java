@@ -63,7 +63,7 @@ class MemoryClusterTest {
         LeaveRequest request =
                 LeaveRequest.newBuilder().setNodeId(1).setForce(true).build();
         assertEquals(
-                "node node-1 is needed: without its vote, the cluster has no quorum (expected: start the other voters first)",
+                "node node-1 is needed: without it, too few voters are in service for a quorum (expected: start the other voters first)",
                 client.members(leader).leave(request).getRefusal().getMessage());
     }
 

@@ -43,8 +43,9 @@ record LossForecast(SystemAccess system, Progress progress) {
                     && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
                 NodeAdmin.refuseNumber(name, all);
                 throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
-                        + all.stream()
-                                .flatMap(LossForecast::namesOf)
+                        + Stream.concat(
+                                        all.stream().flatMap(LossForecast::namesOf),
+                                        processes.stream().map(SupernodeStatus::getAddress))
                                 .distinct()
                                 .sorted()
                                 .collect(Collectors.joining(", "))
