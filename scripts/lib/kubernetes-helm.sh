@@ -123,7 +123,11 @@ runs_next() {
   kubectl -n dbfs get pod "dbfs-$1-$2" -o jsonpath='{.metadata.deletionTimestamp} {.spec.containers[0].image}' | grep -qE '^[0-9]|:next$'
 }
 
-serves_next() { runs_next "$1" 2 && prints ': serving$' kubectl -n dbfs logs "dbfs-$1-2" -c "$1"; }
+# serves_next SERVER: the image is checked first, because the earlier pod has the same name and log line until it has terminated.
+serves_next() {
+  prints ':next$' kubectl -n dbfs get pod "dbfs-$1-2" -o jsonpath='{.spec.containers[0].image}' &&
+    prints ': serving$' kubectl -n dbfs logs "dbfs-$1-2" -c "$1"
+}
 
 # has_been_probed SERVER COUNT
 has_been_probed() { runs_next "$1" 1 || (($(failed_probes "dbfs-$1-2") >= $2)); }
