@@ -121,6 +121,21 @@ final class WhatIfTest {
     }
 
     @Test
+    void aRefusedRemovalDoesNotAdviseToUndrainANodeThatIsDown() {
+        CommandRun drain = CommandRun.of("node", "drain", "node-3", "--supernodes", supernode);
+        assertEquals(0, drain.status(), drain.err().toString());
+
+        nodes.kill(3);
+
+        Await.until(
+                "the refusal has only the other remedy",
+                () -> CommandRun.of("node", "drain", "node-2", "--supernodes", supernode)
+                        .err()
+                        .toString()
+                        .contains("(expected: add a node first)"));
+    }
+
+    @Test
     void aForcedRemovalBeginsWithItsForecast() {
         CommandRun run = CommandRun.of("node", "remove", "node-2", "--force", "--supernodes", supernode);
 

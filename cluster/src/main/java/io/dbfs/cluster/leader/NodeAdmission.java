@@ -241,7 +241,10 @@ final class NodeAdmission {
                 node.getName(),
                 alive,
                 alive ? nodes.storedBytes(id) : 0,
-                leaving.stream().map(NodeRecord::getName).toList(),
+                leaving.stream()
+                        .filter(other -> nodes.health(other.getNodeId()) == Health.HEALTHY)
+                        .map(NodeRecord::getName)
+                        .toList(),
                 leaving.stream()
                         .mapToLong(other -> nodes.storedBytes(other.getNodeId()))
                         .sum(),

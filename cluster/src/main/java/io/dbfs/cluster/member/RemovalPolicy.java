@@ -15,7 +15,7 @@ public final class RemovalPolicy {
      * @param name of the node
      * @param alive whether its chunks can be read
      * @param storedBytes bytes of its chunks; 0 if it is dead
-     * @param leaving the names of the other nodes that are drained or being removed
+     * @param returnable the names of the other nodes that are drained or being removed, and could return to service now
      * @param leavingBytes bytes of chunks that the others have to take from nodes that are leaving already
      * @param lastCopies chunks without a replica on any other live node
      * @param others nodes that may store its chunks
@@ -27,7 +27,7 @@ public final class RemovalPolicy {
             String name,
             boolean alive,
             long storedBytes,
-            List<String> leaving,
+            List<String> returnable,
             long leavingBytes,
             long lastCopies,
             List<Candidate> others,
@@ -35,7 +35,7 @@ public final class RemovalPolicy {
             List<VoterPolicy.Peer> voters,
             VoterPolicy.Peer self) {
         public Removal {
-            leaving = List.copyOf(leaving);
+            returnable = List.copyOf(returnable);
             others = List.copyOf(others);
             voters = List.copyOf(voters);
         }
@@ -43,7 +43,7 @@ public final class RemovalPolicy {
         /** Formats a remedy, with the alternative of returning a node to service. */
         private String expected(String remedy) {
             return " (expected: " + remedy
-                    + (leaving.isEmpty() ? "" : ", or run: dbfs node undrain " + leaving.getFirst()) + ")";
+                    + (returnable.isEmpty() ? "" : ", or run: dbfs node undrain " + returnable.getFirst()) + ")";
         }
     }
 
