@@ -18,6 +18,7 @@ import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.cli.storage.LossText;
 import io.dbfs.common.DiskFaults;
 import io.dbfs.common.ErasureShape;
+import io.dbfs.common.MaintenanceLimits;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
@@ -52,7 +53,6 @@ import picocli.CommandLine.Parameters;
         footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
 final class NodeCommand extends BaseCommand {
     private static final int PORT_MAX = 65_534;
-    private static final Duration WINDOW_MAX = Duration.ofDays(30);
 
     @Mixin
     private ServerOptions server;
@@ -298,7 +298,11 @@ final class NodeCommand extends BaseCommand {
         Duration duration = period.end
                 ? Duration.ZERO
                 : ArgumentChecks.duration(
-                        "--for", period.length, Duration.ofMillis(1), WINDOW_MAX, "a time of at most 30d, such as 1h");
+                        "--for",
+                        period.length,
+                        Duration.ofMillis(1),
+                        MaintenanceLimits.WINDOW_MAX,
+                        "a time of at most 30d, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
         for (ClusterNode one : disks.of(nodes, name, err())) {
             nodes.maintain(one, duration);

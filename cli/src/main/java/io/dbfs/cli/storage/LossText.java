@@ -15,7 +15,8 @@ public final class LossText {
     /** Prints the forecast for one cluster. */
     static void print(LossReport report, PrintWriter out) {
         out.println("Cluster " + report.cluster() + " without " + String.join(", ", report.nodes()));
-        if (report.allFiles() == 0) {
+        boolean keepsMetadata = report.allFiles() == 0;
+        if (keepsMetadata) {
             out.println(
                     report.keepsMajority()
                             ? "  available: the cluster keeps its quorum"
@@ -40,7 +41,7 @@ public final class LossText {
                             ? " and can take over: dbfs cluster fail " + report.cluster()
                             : " and cannot take over while the supernode has no quorum"));
         }
-        if (report.allFiles() == 0) {
+        if (keepsMetadata) {
             printRepair(report, out);
         }
     }

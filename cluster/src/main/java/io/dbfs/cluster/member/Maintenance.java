@@ -2,9 +2,9 @@ package io.dbfs.cluster.member;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.MaintenanceLimits;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.NodeRecord;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
@@ -13,8 +13,6 @@ import java.util.function.Consumer;
  * wall clock time, so that the next leader knows it. Thread-safe.
  */
 public final class Maintenance {
-    static final Duration LONGEST = Duration.ofDays(30);
-
     private final NodeMonitor nodes;
     private final InstantSource clock;
     private final Consumer<ContentsCommand> proposals;
@@ -32,10 +30,11 @@ public final class Maintenance {
      * @throws FsException EINVAL if it is too long
      */
     public ContentsCommand command(int node, long millis) {
-        if (millis < 0 || millis > LONGEST.toMillis()) {
+        long millisMax = MaintenanceLimits.WINDOW_MAX.toMillis();
+        if (millis < 0 || millis > millisMax) {
             throw new FsException(
                     Errno.EINVAL,
-                    "maintenance: " + millis + " ms (expected: 0 to " + LONGEST.toMillis() + ", which is 30 days)");
+                    "maintenance: " + millis + " ms (expected: 0 to " + millisMax + ", which is 30 days)");
         }
         return LeaderCommands.maintenance(node, millis == 0 ? 0 : clock.millis() + millis);
     }

@@ -1,0 +1,10 @@
+package io.dbfs.common;
+
+import java.time.Duration;
+
+/** The limit on a node's maintenance window, which both the command and the cluster's leader enforce. */
+public final class MaintenanceLimits {
+    public static final Duration WINDOW_MAX = Duration.ofDays(30);
+
+    private MaintenanceLimits() {}
+}
