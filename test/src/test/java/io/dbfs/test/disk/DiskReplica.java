@@ -8,6 +8,7 @@ import io.dbfs.common.DataDirectory;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.ReplicatedGroup;
+import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.BytesMachine;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
@@ -34,9 +36,12 @@ final class DiskReplica implements AutoCloseable {
     static final String GROUP = "power";
 
     private final Closer resources = Closer.create();
+    private final String address;
     private final ReplicatedGroup group;
+    private Runnable requestLeadership = () -> {};
 
     DiskReplica(Path root, String address, List<Member> founders, Duration electionTimeout) throws IOException {
+        this.address = address;
         try {
             DataDirectory data = DataDirectory.open(data(root), "node", GROUP);
             resources.register(data::close);
@@ -78,6 +83,22 @@ final class DiskReplica implements AutoCloseable {
         return group;
     }
 
+    /** Makes the other replica transfer leadership to this one if it leads while this one has a request. */
+    void reclaimLeadershipFrom(DiskReplica other) {
+        requestLeadership = () -> other.group.stepDownFor(address);
+    }
+
+    /** Waits until this replica leads, and returns that leadership. */
+    Leadership awaitLeadership() {
+        AtomicReference<Leadership> seen = new AtomicReference<>();
+        Await.until("the election", () -> {
+            requestLeadership.run();
+            seen.set(group.leadership());
+            return seen.get().leads();
+        });
+        return seen.get();
+    }
+
     void add(int number) {
         repeatUntilDone(
                 "the commit of " + number,
@@ -94,15 +115,16 @@ final class DiskReplica implements AutoCloseable {
     }
 
     /** Requests fail until the replica is elected, and a slow disk can cause further elections. */
-    private static void repeatUntilDone(String what, Supplier<CompletableFuture<?>> request) {
-        Await.until(
-                what,
-                () -> request.get().handle((result, failure) -> failure == null).join());
+    private void repeatUntilDone(String what, Supplier<CompletableFuture<?>> request) {
+        Await.until(what, () -> {
+            requestLeadership.run();
+            return request.get().handle((result, failure) -> failure == null).join();
+        });
     }
 
     /** Waits until this replica leads, and checks that it has the numbers from 1 to {@code last}. */
     void requireNumbers(int last) {
-        Await.until("the election", () -> group.leadership().leads());
+        awaitLeadership();
         try (StateView view = group.view(KvStore.NEWEST)) {
             for (int number = 1; number <= last; number++) {
                 assertTrue(view.get(key(number).toByteArray()).isPresent(), "commit " + number + " is lost");

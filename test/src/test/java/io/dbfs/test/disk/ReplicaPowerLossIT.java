@@ -27,9 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ReplicaPowerLossIT {
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(100);
-    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(1);
-    /** Prevents the follower from starting an election. */
-    private static final Duration FOLLOWER_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
     private final String address;
 
@@ -74,25 +72,22 @@ final class ReplicaPowerLossIT {
         String other = TestPorts.nextLoopback();
         try (PowerCuts<Promises> cuts = new PowerCuts<>(directory)) {
             try (DiskReplica leader = openLeader(other);
-                    DiskReplica follower = openFollower(cuts.root())) {
+                    DiskReplica _ = openFollower(cuts.root(), leader)) {
                 leader.setVoters(other, address);
                 leader.add(1);
-                assertFalse(follower.group().leadership().leads());
             }
             try (DiskReplica leader = openLeader(other)) {
-                try (DiskReplica follower = openFollower(cuts.root())) {
+                try (DiskReplica _ = openFollower(cuts.root(), leader)) {
                     commit(cuts, leader, 2, other);
-                    assertFalse(follower.group().leadership().leads());
                     leader.setVoters(other);
                 }
                 for (int number = 3; number <= 4; number++) {
                     leader.add(number);
                     leader.group().snapshot().join();
                 }
-                try (DiskReplica follower = openFollower(cuts.root())) {
+                try (DiskReplica _ = openFollower(cuts.root(), leader)) {
                     leader.setVoters(other, address);
                     commit(cuts, leader, 5, "");
-                    assertFalse(follower.group().leadership().leads());
                 }
             }
             assertTrue(
@@ -147,7 +142,7 @@ final class ReplicaPowerLossIT {
 
     private static void commit(PowerCuts<Promises> cuts, DiskReplica leader, int number, String vote) {
         leader.add(number);
-        cuts.acknowledge(new Promises(number, leader.group().leadership().term(), vote));
+        cuts.acknowledge(new Promises(number, leader.awaitLeadership().term(), vote));
     }
 
     private static void requireIdentityAndVote(Path image, Promises promises) throws IOException {
@@ -169,14 +164,17 @@ final class ReplicaPowerLossIT {
     }
 
     private DiskReplica openAlone(Path root) throws IOException {
-        return new DiskReplica(root, address, DiskReplica.voters(address), LEADER_TIMEOUT);
+        return new DiskReplica(root, address, DiskReplica.voters(address), ELECTION_TIMEOUT);
     }
 
     private DiskReplica openLeader(String leader) throws IOException {
-        return new DiskReplica(directory.resolve("leader"), leader, DiskReplica.voters(leader), LEADER_TIMEOUT);
+        return new DiskReplica(directory.resolve("leader"), leader, DiskReplica.voters(leader), ELECTION_TIMEOUT);
     }
 
-    private DiskReplica openFollower(Path root) throws IOException {
-        return new DiskReplica(root, address, List.of(), FOLLOWER_TIMEOUT);
+    /** A long timeout cannot keep it a follower: for that long, it would also refuse to elect the leader again. */
+    private DiskReplica openFollower(Path root, DiskReplica leader) throws IOException {
+        DiskReplica follower = new DiskReplica(root, address, List.of(), ELECTION_TIMEOUT);
+        leader.reclaimLeadershipFrom(follower);
+        return follower;
     }
 }
