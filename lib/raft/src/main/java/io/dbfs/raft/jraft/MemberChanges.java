@@ -63,6 +63,10 @@ final class MemberChanges {
 
     /** As {@link io.dbfs.machine.ReplicatedGroup#setMembers}. */
     CompletableFuture<Void> setMembers(List<Member> members) {
+        // Another replica's configuration may be uncommitted, so it cannot even confirm that nothing needs to change.
+        if (!leadership.now().leads()) {
+            return CompletableFuture.failedFuture(leadership.refusal());
+        }
         List<List<Member>> steps = MemberSteps.between(Peers.members(node.getCurrentConf()), members);
         if (!busy.compareAndSet(false, true)) {
             return CompletableFuture.failedFuture(

@@ -225,6 +225,23 @@ final class JRaftGroupTest {
         }
     }
 
+    /** The members that a replica knows can come from an entry that is never committed. */
+    @Test
+    void onlyTheLeaderConfirmsThatTheMembersNeedNoChange() throws Exception {
+        try (TestReplicas replicas = replicas(2)) {
+            String leader = replicas.awaitLeader();
+            String remaining = otherThan(leader, replicas);
+            replicas.stopWithoutHandover(leader);
+            ReplicatedGroup follower = replicas.group(remaining);
+
+            CompletableFuture<Void> change = follower.setMembers(follower.members());
+
+            assertInstanceOf(
+                    NotLeaderException.class,
+                    assertThrows(CompletionException.class, change::join).getCause());
+        }
+    }
+
     @Test
     void aLearnerThatWasRestartedAndPromotedCanWinAnElection() throws Exception {
         try (TestReplicas replicas = replicas(2)) {
