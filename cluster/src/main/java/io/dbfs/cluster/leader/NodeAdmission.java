@@ -243,7 +243,6 @@ final class NodeAdmission {
                 alive ? nodes.storedBytes(id) : 0,
                 leaving.stream()
                         .filter(other -> nodes.health(other.getNodeId()) == Health.HEALTHY)
-                        .map(NodeRecord::getName)
                         .toList(),
                 leaving.stream()
                         .mapToLong(other -> nodes.storedBytes(other.getNodeId()))

@@ -3,7 +3,9 @@ package io.dbfs.cluster.member;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.NodeRecord;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Allows the removal of a node only if the others can store its chunks and keep quorum. */
 public final class RemovalPolicy {
@@ -15,7 +17,7 @@ public final class RemovalPolicy {
      * @param name of the node
      * @param alive whether its chunks can be read
      * @param storedBytes bytes of its chunks; 0 if it is dead
-     * @param returnable the names of the other nodes that are drained or being removed, and could return to service now
+     * @param returnable the other nodes that are drained or being removed, and could return to service now
      * @param leavingBytes bytes of chunks that the others have to take from nodes that are leaving already
      * @param lastCopies chunks without a replica on any other live node
      * @param others nodes that may store its chunks
@@ -27,7 +29,7 @@ public final class RemovalPolicy {
             String name,
             boolean alive,
             long storedBytes,
-            List<String> returnable,
+            List<NodeRecord> returnable,
             long leavingBytes,
             long lastCopies,
             List<Candidate> others,
@@ -40,10 +42,14 @@ public final class RemovalPolicy {
             voters = List.copyOf(voters);
         }
 
-        /** Formats a remedy, with the alternative of returning a node to service. */
-        private String expected(String remedy) {
-            return " (expected: " + remedy
-                    + (returnable.isEmpty() ? "" : ", or run: dbfs node undrain " + returnable.getFirst()) + ")";
+        /** Formats a remedy, with the alternative of returning a suitable node to service. */
+        private String expected(String remedy, Predicate<NodeRecord> suitable) {
+            String alternative = returnable.stream()
+                    .filter(suitable)
+                    .findFirst()
+                    .map(node -> ", or run: dbfs node undrain " + node.getName())
+                    .orElse("");
+            return " (expected: " + remedy + alternative + ")";
         }
     }
 
@@ -66,7 +72,7 @@ public final class RemovalPolicy {
                     node + " is needed: without it "
                             + Quantities.count(removal.others().size(), "node is", "nodes are") + " left for "
                             + Quantities.count(removal.copies(), "replica")
-                            + " of each chunk" + removal.expected("add a node first"));
+                            + " of each chunk" + removal.expected("add a node first", RemovalPolicy::storesChunks));
         }
         long room = removal.others().stream().mapToLong(Candidate::freeBytes).sum();
         long excess = removal.storedBytes() + removal.leavingBytes() - room;
@@ -75,7 +81,8 @@ public final class RemovalPolicy {
                     Errno.ENOSPC,
                     Quantities.describeBytes(Math.min(excess, removal.storedBytes())) + " of the "
                             + Quantities.describeBytes(removal.storedBytes()) + " on " + node
-                            + " do not fit on the other nodes" + removal.expected("add a node first"));
+                            + " do not fit on the other nodes"
+                            + removal.expected("add a node first", RemovalPolicy::storesChunks));
         }
         checkMajority(removal);
     }
@@ -93,7 +100,7 @@ public final class RemovalPolicy {
             throw new FsException(
                     Errno.EBUSY,
                     "node " + removal.name() + " is needed: without it, the metadata is not replicated"
-                            + removal.expected("add a host first"));
+                            + removal.expected("add a host first", RemovalPolicy::storesMetadata));
         }
     }
 
@@ -107,7 +114,15 @@ public final class RemovalPolicy {
             throw new FsException(
                     Errno.EBUSY,
                     "node " + removal.name() + " is needed: without it, too few voters are in service for a quorum"
-                            + removal.expected("start the other voters first"));
+                            + removal.expected("start the other voters first", RemovalPolicy::storesMetadata));
         }
+    }
+
+    private static boolean storesChunks(NodeRecord node) {
+        return !node.getDisk().getMetadataOnly();
+    }
+
+    private static boolean storesMetadata(NodeRecord node) {
+        return !node.getRaftAddress().isEmpty() && !node.getRetiring();
     }
 }
