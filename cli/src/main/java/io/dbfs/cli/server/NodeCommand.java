@@ -302,7 +302,7 @@ final class NodeCommand extends BaseCommand {
                         period.length,
                         Duration.ofMillis(1),
                         MaintenanceLimits.WINDOW_MAX,
-                        "a time of at most 30d, such as 1h");
+                        "a time of at most " + MaintenanceLimits.WINDOW_DAYS_MAX + "d, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
         for (ClusterNode one : disks.of(nodes, name, err())) {
             nodes.maintain(one, duration);
@@ -315,7 +315,8 @@ final class NodeCommand extends BaseCommand {
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
-                description = "The length of the window, starting now, such as 30m or 2h. The maximum is 30d.")
+                description = "The length of the window, starting now, such as 30m or 2h. The maximum is "
+                        + MaintenanceLimits.WINDOW_DAYS_MAX + "d.")
         private String length;
 
         @Option(names = "--end", description = "End the maintenance window now.")

@@ -34,7 +34,8 @@ public final class Maintenance {
         if (millis < 0 || millis > millisMax) {
             throw new FsException(
                     Errno.EINVAL,
-                    "maintenance: " + millis + " ms (expected: 0 to " + millisMax + ", which is 30 days)");
+                    "maintenance: " + millis + " ms (expected: 0 to " + millisMax + ", which is "
+                            + MaintenanceLimits.WINDOW_DAYS_MAX + " days)");
         }
         return LeaderCommands.maintenance(node, millis == 0 ? 0 : clock.millis() + millis);
     }
