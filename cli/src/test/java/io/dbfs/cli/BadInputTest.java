@@ -161,7 +161,7 @@ class BadInputTest {
         refused(ExitCode.USAGE, "--for: soon (expected: a time", "node", "maintenance", "a", "--for", "soon");
         refused(
                 ExitCode.USAGE,
-                "--for: 31d (expected: a time of at most 30d",
+                "--for: 31d (expected: a time from 1ms to 30d",
                 "node",
                 "maintenance",
                 "a",

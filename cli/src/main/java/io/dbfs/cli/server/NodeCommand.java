@@ -23,7 +23,6 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
 import io.dbfs.server.Servers;
@@ -181,7 +180,7 @@ final class NodeCommand extends BaseCommand {
                     NodeText.place(node),
                     failed.contains(node.getRecord().getName())
                             ? Colours.paint(Verdict.PROBLEM, NodeText.stateWithFailedDisk(node), Terminal.colours())
-                            : Colours.paint(NodeText.verdict(node), NodeText.stateWithHealth(node), Terminal.colours()),
+                            : Colours.paint(NodeText.verdict(node), NodeText.stateInDetail(node), Terminal.colours()),
                     NodeText.role(node),
                     Quantities.describeBytes(node.getUsableFreeBytes()),
                     Quantities.describeBytes(node.getChunkBytes()),
@@ -302,11 +301,11 @@ final class NodeCommand extends BaseCommand {
                         period.length,
                         Duration.ofMillis(1),
                         MaintenanceLimits.WINDOW_MAX,
-                        "a time of at most " + MaintenanceLimits.WINDOW_DAYS_MAX + "d, such as 1h");
+                        "a time from 1ms to " + MaintenanceLimits.WINDOW_DAYS_MAX + "d, such as 1h");
         NodeAdmin nodes = system.admin().nodes();
         for (ClusterNode one : disks.of(nodes, name, err())) {
             nodes.maintain(one, duration);
-            out().println("node " + one.name() + " is " + NodeText.state(nodes.current(one)));
+            out().println("node " + one.name() + " is " + NodeText.stateInDetail(nodes.current(one)));
         }
     }
 
@@ -345,7 +344,7 @@ final class NodeCommand extends BaseCommand {
                     boolean force) {
         NodeAdmin nodes = system.admin().nodes();
         ClusterNode node = nodes.named(name);
-        String next = afterRemoval(node, nodes.ofProcess(node));
+        String next = NodeRemovalText.nextStep(node, nodes.ofProcess(node), NodeRemovalText.localDaemons(err()));
         if (force) {
             out().println("Cluster " + node.cluster().getName() + " without " + name);
             LossText.lostFiles(system.admin().replicas().forecastRemoval(node, progress()))
@@ -357,28 +356,6 @@ final class NodeCommand extends BaseCommand {
         out().println("node " + name + " is being removed from cluster "
                 + node.cluster().getName()
                 + next);
-    }
-
-    static String afterRemoval(ClusterNode node, List<ClusterNode> ofProcess) {
-        boolean isReachable =
-                ofProcess.stream().anyMatch(other -> other.listed().getHealth() == Health.HEALTHY);
-        List<String> others = ofProcess.stream()
-                .map(ClusterNode::name)
-                .filter(name -> !name.equals(node.name()))
-                .toList();
-        if (!isReachable && !others.isEmpty()) {
-            return "; its process is unreachable; if the host is lost, also remove: " + String.join(", ", others);
-        }
-        if (node.listed().getRecord().getDisk().getChunksOnly()) {
-            return (isReachable ? "; next, run on its host" : "; if its host returns, run there")
-                    + ": dbfs node detach " + node.name();
-        }
-        if (!others.isEmpty()) {
-            return "; its process must keep running, because it serves other disks";
-        }
-        return isReachable
-                ? ": stop it when it no longer appears in dbfs node list"
-                : "; the removal is complete when it no longer appears in dbfs node list";
     }
 
     @Command(

@@ -54,8 +54,9 @@ public final class LossText {
             return;
         }
         if (!report.enoughNodes()) {
-            out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy())
-                    + ", which does not fit: too few nodes would remain for all replicas, so add a node first");
+            out.println(
+                    "  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy())
+                            + ", which does not fit: too few nodes would remain for all replicas, so add or undrain a node first");
             return;
         }
         out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy()) + ", "

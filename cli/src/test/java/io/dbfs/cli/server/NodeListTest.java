@@ -46,6 +46,18 @@ final class NodeListTest {
     }
 
     @Test
+    void theRowOfALeavingNodeShowsItsMaintenanceWindow() {
+        ListedNode.Builder drained = node("b-disk2", NodeState.LEAVING).setMaintenanceMillis(1);
+        drained.getRecordBuilder().setDrained(true);
+        assertShown("drained (suspect, unreachable for 5 s), in maintenance for 1 min", drained);
+        assertShown("drained, in maintenance for 1 min", drained.setHealth(Health.HEALTHY));
+        assertEquals(
+                "drained", NodeJson.of(CLUSTER, drained.build()).get("state").getAsString());
+        drained.getRecordBuilder().setName("a-disk2");
+        assertShown("drained (disk failed), in maintenance for 1 min", drained);
+    }
+
+    @Test
     void undrainSaysWhatItHasChanged() {
         ListedNode.Builder node = node("b-disk2", NodeState.LEAVING);
         assertTrue(NodeCommand.afterUndrain(node.build()).contains("is unreachable"));

@@ -1,11 +1,14 @@
 package io.dbfs.cli.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.daemon.process.Run;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +20,7 @@ final class NodeRemovalTextTest {
     }
 
     private static void assertAdvice(String expected, ClusterNode... process) {
-        String advice = NodeCommand.afterRemoval(process[0], List.of(process));
+        String advice = NodeRemovalText.nextStep(process[0], List.of(process), List.of());
         assertTrue(advice.endsWith(expected), advice);
     }
 
@@ -35,6 +38,22 @@ final class NodeRemovalTextTest {
     void onlyARunningNodeMustBeStopped() {
         assertAdvice("stop it when it no longer appears in dbfs node list", node("a", Health.HEALTHY));
         assertAdvice("the removal is complete when it no longer appears in dbfs node list", node("a", Health.DEAD));
+    }
+
+    @Test
+    void aNodeOfDbfsUpCannotBeStoppedAlone() {
+        assertTrue(adviceBesideUp("127.0.0.1:2", "/data/node-1").endsWith("move /data/node-1 away, and run dbfs up"));
+        assertEquals("", adviceBesideUp("127.0.0.1:2", "/data/encrypted/node-1"));
+        assertTrue(adviceBesideUp("remote:2", "/data/node-1").startsWith(": stop it"));
+        assertTrue(adviceBesideUp("127.0.0.1:2", "/data2/node-1").startsWith(": stop it"));
+    }
+
+    private static String adviceBesideUp(String address, String path) {
+        ListedNode.Builder listed = node("node-1", Health.HEALTHY).listed().toBuilder();
+        listed.getRecordBuilder().setAddress(address).getDiskBuilder().setPath(path);
+        ClusterNode node = new ClusterNode(ClusterStatus.getDefaultInstance(), listed.build());
+        Run up = Run.ofThisProcess(Run.UP, Path.of("/mnt"), List.of("127.0.0.1:1"), "/data", "");
+        return NodeRemovalText.nextStep(node, List.of(node), List.of(up));
     }
 
     @Test

@@ -24,7 +24,7 @@ final class LossTextTest {
                   available: the cluster keeps its quorum
                   no file is lost
                   chunks with one replica left: 0
-                  to re-replicate: 1.0 KiB, which does not fit: too few nodes would remain for all replicas, so add a node first
+                  to re-replicate: 1.0 KiB, which does not fit: too few nodes would remain for all replicas, so add or undrain a node first
                 """, forecast(/* keepsQuorum= */ true, 0));
     }
 

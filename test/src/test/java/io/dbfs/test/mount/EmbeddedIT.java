@@ -99,7 +99,7 @@ final class EmbeddedIT {
     }
 
     @Test
-    void statusShowsTheClusterAndTheMountAndItsNodesAreListedAndRemoved() {
+    void statusShowsTheClusterAndTheMountAndItsNodesAreListedAndRemoved() throws IOException {
         up();
         // Nodes report once a second: the first report is on its way when the mount is usable.
         Await.until("status shows the cluster", Duration.ofMinutes(1), () -> {
@@ -129,8 +129,10 @@ final class EmbeddedIT {
                 unknown.err().contains("no node is named nobody (available: node-1, node-2, node-3)"), unknown.err());
         run("node node-3 is healthy, in maintenance for 60 min", "node", "maintenance", "node-3", "--for", "1h");
         run("node node-3 is drained", "node", "drain", "node-3", "--wait");
+        run("node node-3 is drained, in maintenance for 60 min", "node", "maintenance", "node-3", "--for", "1h");
         DbfsCommand.Result removed = DbfsCommand.run("node", "remove", "node-3", mount.toString());
         assertEquals(0, removed.status(), removed.err());
+        assertTrue(removed.out().contains("run dbfs down, move " + data.resolve("node-3") + " away"), removed.out());
         Await.until("the node is forgotten", Duration.ofMinutes(1), () -> {
             DbfsCommand.Result list = DbfsCommand.run("node", "list", mount.toString());
             return list.status() == 0 && !list.out().contains("node-3");
@@ -138,6 +140,17 @@ final class EmbeddedIT {
         DbfsCommand.Result needed = DbfsCommand.run("node", "remove", "node-2", mount.toString());
         assertEquals(1, needed.status());
         assertTrue(needed.err().contains("node-2 is needed"), needed.err());
+
+        assertEquals(0, DbfsCommand.run("down", mount.toString()).status());
+        Files.move(data.resolve("node-3"), scratch.resolve("removed"));
+        up();
+        Await.until(
+                "the node is added again",
+                Duration.ofMinutes(1),
+                () -> DbfsCommand.run("node", "list", mount.toString())
+                        .out()
+                        .lines()
+                        .anyMatch(line -> line.contains("node-3") && line.contains("healthy")));
     }
 
     /** Runs a command on the mounted system and compares the line it prints. */

@@ -41,11 +41,12 @@ public final class NodeText {
         return health(node) + maintenance(node);
     }
 
-    /** As {@link #state}, but also says if a node that is drained or being removed is unreachable. */
-    public static String stateWithHealth(ListedNode node) {
-        return node.getRecord().getState() == NodeState.LEAVING && isUnreachable(node)
-                ? state(node) + " (" + health(node) + ")"
-                : state(node);
+    /** As {@link #state}, but also says if a node that is drained or being removed is unreachable or in maintenance. */
+    public static String stateInDetail(ListedNode node) {
+        if (node.getRecord().getState() != NodeState.LEAVING) {
+            return state(node);
+        }
+        return state(node) + (isUnreachable(node) ? " (" + health(node) + ")" : "") + maintenance(node);
     }
 
     /** Returns whether the node was stopped or does not respond to the cluster's leader. */
@@ -56,9 +57,10 @@ public final class NodeText {
     /** Returns the state of a node whose disk is out of service, which the cluster's leader only sees as unreachable. */
     public static String stateWithFailedDisk(ListedNode node) {
         NodeState state = node.getRecord().getState();
-        return state == NodeState.LEAVING || state == NodeState.GONE
-                ? withFailedDisk(state(node))
-                : DISK_FAILED + maintenance(node);
+        if (state == NodeState.GONE) {
+            return withFailedDisk(state(node));
+        }
+        return (state == NodeState.LEAVING ? withFailedDisk(state(node)) : DISK_FAILED) + maintenance(node);
     }
 
     /** Adds to a state that the node's disk has failed. */
