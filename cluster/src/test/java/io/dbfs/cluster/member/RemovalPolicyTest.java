@@ -109,7 +109,7 @@ class RemovalPolicyTest {
     }
 
     private static void assertRemedy(String remedy, Executable check) {
-        String message = assertThrows(FsException.class, check).getMessage();
+        String message = assertThrows(FsException.class, check).explanation();
         assertTrue(message.endsWith("(expected: " + remedy + ")"), message);
     }
 
