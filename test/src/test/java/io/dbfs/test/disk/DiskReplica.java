@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
@@ -88,15 +88,16 @@ final class DiskReplica implements AutoCloseable {
         requestLeadership = () -> other.group.stepDownFor(address);
     }
 
-    /** Waits until this replica leads, and returns that leadership. */
-    Leadership awaitLeadership() {
-        AtomicReference<Leadership> seen = new AtomicReference<>();
+    /** Waits until this replica leads, and returns its term. */
+    long awaitLeadership() {
+        AtomicLong term = new AtomicLong();
         Await.until("the election", () -> {
             requestLeadership.run();
-            seen.set(group.leadership());
-            return seen.get().leads();
+            Leadership now = group.leadership();
+            term.set(now.term());
+            return now.leads();
         });
-        return seen.get();
+        return term.get();
     }
 
     void add(int number) {

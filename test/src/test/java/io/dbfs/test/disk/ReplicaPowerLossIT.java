@@ -142,7 +142,7 @@ final class ReplicaPowerLossIT {
 
     private static void commit(PowerCuts<Promises> cuts, DiskReplica leader, int number, String vote) {
         leader.add(number);
-        cuts.acknowledge(new Promises(number, leader.awaitLeadership().term(), vote));
+        cuts.acknowledge(new Promises(number, leader.awaitLeadership(), vote));
     }
 
     private static void requireIdentityAndVote(Path image, Promises promises) throws IOException {
